@@ -7,6 +7,7 @@ import dev.upg.language.source.Span;
 import dev.upg.run.json.JsonOutput;
 import java.io.PrintWriter;
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -33,9 +34,8 @@ public record SarifFormat(String version, Function<Code, Optional<String>> pages
     int all = report.found().size();
     return all <= most
         ? Optional.empty()
-        : Optional.of(("The SARIF output lists %,d of %,d problems, errors first, because of GitHub's limit. "
-            + "Use `--format json` for all of them.")
-            .formatted(most, all));
+        : Optional.of(String.format(Locale.ROOT, "The SARIF output lists %,d of %,d problems, errors first, because of "
+            + "GitHub's limit. Use `--format json` for all of them.", most, all));
   }
 
   private Report withinLimits(Report report) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -65,7 +66,8 @@ final class LogDetails {
   /** Something else is about to be written. */
   void end() {
     if (leftOut > 0) {
-      write.accept("… %,d %s omitted: log size limit reached".formatted(leftOut, leftOut == 1 ? "line" : "lines"));
+      write.accept(String.format(Locale.ROOT, "… %,d %s omitted: log size limit reached", leftOut,
+          leftOut == 1 ? "line" : "lines"));
     }
     last.forEach(write);
     last.clear();
