@@ -8,6 +8,7 @@ import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +67,18 @@ final class PlanCommandTest extends CommandsInFolder {
     show("plan", "a.upg", "-i", "hosts.ini", "--set", "folder=/nowhere", "--out", "a.upgplan");
     assertFalse(Files.exists(folder.resolve("a.upgplan")), "what would fail is no plan");
     compare(EXPECTED.resolve("plan-refused.txt"));
+  }
+
+  @Test
+  void aDamagedPlanIsRefused() throws IOException {
+    var rest = ", 'identity': {}, 'sources': {}, 'outline': []";
+    for (var fields : List.of("", ", 'facts': {'playbook': 'a.upg'}", ", 'facts': [1]" + rest, ", 'facts': {}" + rest,
+        ", 'facts': {'playbook': null}" + rest)) {
+      write("a.upgplan", ("{'format': 1" + fields + "}").replace('\'', '"'));
+      var ran = run("run", "a.upgplan");
+      assertEquals(Exit.REFUSED, ran.code(), fields);
+      assertEquals("upg: Can't run `a.upgplan`: the plan is damaged. Run `upg plan` again", ran.err().strip(), fields);
+    }
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.upg.run.session;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -31,8 +33,10 @@ public record PlanFile(Map<String, String> facts, Map<String, String> identity, 
 
   private static final int FORMAT = 1;
   private static final int SHOWN = 6;
+  private static final String DAMAGED = "the plan is damaged. Run `upg plan` again";
   private static final ObjectMapper MAPPER = new ObjectMapper()
-      .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+      .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+      .setDefaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL));
 
   public static PlanFile of(Map<String, String> facts, Bound bound, Plan plan) {
     var sources = RunIdentity.files(bound);
@@ -59,7 +63,15 @@ public record PlanFile(Map<String, String> facts, Map<String, String> identity, 
           ? "unsupported plan format " + json.path("format") + " (supported: " + FORMAT + ")"
           : "not a saved plan");
     }
-    return MAPPER.convertValue(json, PlanFile.class);
+    try {
+      var plan = MAPPER.treeToValue(json, PlanFile.class);
+      if (plan.facts.containsKey("playbook")) {
+        return plan;
+      }
+    } catch (JsonProcessingException e) {
+      throw new IOException(DAMAGED, e);
+    }
+    throw new IOException(DAMAGED);
   }
 
   /** A line for each thing that isn't as it was planned; empty when all is. */
