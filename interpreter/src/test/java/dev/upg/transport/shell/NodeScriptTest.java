@@ -80,7 +80,8 @@ final class NodeScriptTest {
       old.send(new ByteArrayInputStream(new byte[99]));
       old.ended().get();
       var runner = machine.runner();
-      var unknown = assertInstanceOf(JobAnswer.Unknown.class, runner.attach("old", LONG, SudoLogin.NONE, OutputListener.NONE));
+      var unknown = assertInstanceOf(JobAnswer.Unknown.class,
+          runner.attach("old", LONG, SudoLogin.NONE, OutputListener.NONE));
       assertTrue(unknown.known().contains("was cut off"), unknown.known());
       assertTrue(unknown.known().contains("exit status 0"), unknown.known());
       var failure = assertThrows(HostFailure.EndUnknown.class,

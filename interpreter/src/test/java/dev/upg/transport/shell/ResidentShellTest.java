@@ -231,7 +231,8 @@ final class ResidentShellTest {
       run(runner, "c", "kill -9 -" + resident.pid());
       assertInstanceOf(HostFailure.ConnectionLost.class, assertThrows(ExecutionException.class, first::get).getCause());
       run(runner, "d", ": >gate");
-      var attached = assertInstanceOf(JobAnswer.Finished.class, runner.attach("a", LONG, SudoLogin.NONE, OutputListener.NONE));
+      var attached = assertInstanceOf(JobAnswer.Finished.class,
+          runner.attach("a", LONG, SudoLogin.NONE, OutputListener.NONE));
       for (var result : List.of(attached.result(), second.get())) {
         assertEquals("one\ntwo\n4", result.stdout() + result.code());
       }
@@ -247,7 +248,8 @@ final class ResidentShellTest {
       shell.send(stream("upg-request t run a - none 0 \"timeout 60 sh -c 'cd .upg/jobs/a;"
           + " until [ -e full ]; do rm -f more; mkdir more; sleep 0.1; done'\"\n"));
       shell.ended().get();
-      var result = assertInstanceOf(JobAnswer.Finished.class, runner.attach("a", LONG, SudoLogin.NONE, OutputListener.NONE)).result();
+      var result = assertInstanceOf(JobAnswer.Finished.class,
+          runner.attach("a", LONG, SudoLogin.NONE, OutputListener.NONE)).result();
       assertEquals("0 true", result.code() + " " + result.truncated());
     }
   }

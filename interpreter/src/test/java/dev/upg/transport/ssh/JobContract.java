@@ -104,7 +104,8 @@ abstract class JobContract {
     create(gate);
     await(jobFolder().resolve("code"));
     var characters = new AtomicLong();
-    var result = finished(host().attach(job, LONG, SudoLogin.NONE, (stream, line) -> characters.addAndGet(line.length())));
+    var result = finished(
+        host().attach(job, LONG, SudoLogin.NONE, (stream, line) -> characters.addAndGet(line.length())));
     assertEquals(5 + 5_000_000 + 3, characters.get());
     assertEquals("err\n", result.stderr());
     assertFalse(result.truncated());

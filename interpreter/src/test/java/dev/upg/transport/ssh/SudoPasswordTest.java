@@ -197,7 +197,8 @@ final class SudoPasswordTest {
       assertThrows(ExecutionException.class, running::get);
     }
     var pid = Files.readString(server.home().resolve("pid")).strip();
-    var denied = assertThrows(HostFailure.TimedOut.class, () -> host.attach(job, Duration.ZERO, SudoLogin.NONE, OutputListener.NONE));
+    var denied = assertThrows(HostFailure.TimedOut.class,
+        () -> host.attach(job, Duration.ZERO, SudoLogin.NONE, OutputListener.NONE));
     assertFalse(denied.isOver(), "it can't be ended without the password");
     assertTrue(HostContract.isAlive(pid));
     var ended = assertThrows(HostFailure.TimedOut.class,
@@ -205,7 +206,8 @@ final class SudoPasswordTest {
     assertTrue(ended.isOver(), ended.getMessage());
     assertFalse(HostContract.isAlive(pid));
     assertEquals("begun\n",
-        assertInstanceOf(JobAnswer.Finished.class, host.attach(job, LONG, SudoLogin.NONE, OutputListener.NONE)).result().stdout());
+        assertInstanceOf(JobAnswer.Finished.class, host.attach(job, LONG, SudoLogin.NONE, OutputListener.NONE)).result()
+            .stdout());
   }
 
   private void start(String shell) throws Exception {

@@ -78,7 +78,8 @@ final class WholeRunCost {
     var folder = Files.createTempDirectory("upg-whole-run");
     var changes = new ArrayList<RunEvent>();
     try (
-        var cluster = new PegasusPractice(PegasusLayout.of(PracticeShape.USUAL), new PracticeOptions(clock, List.of(), PracticeShape.USUAL));
+        var cluster = new PegasusPractice(PegasusLayout.of(PracticeShape.USUAL),
+            new PracticeOptions(clock, List.of(), PracticeShape.USUAL));
         var connector = new FastConnector(new MachineConnector(SshOptions.ofUser().withConfigFiles(List.of(cluster
             .sshConfig()))), FastConnector.USUAL);
         var journal = journal(folder)) {

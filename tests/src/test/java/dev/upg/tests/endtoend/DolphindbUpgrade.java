@@ -46,7 +46,8 @@ final class DolphindbUpgrade implements AutoCloseable {
 
   DolphindbUpgrade(Optional<String> from, int hosts, String... faults) throws IOException {
     var shape = new PracticeShape(from, Optional.empty(), Optional.empty(), Optional.of(hosts));
-    cluster = new DolphindbPractice(DolphindbLayout.of(shape), new PracticeOptions(clock, List.of(faults), PracticeShape.USUAL));
+    cluster = new DolphindbPractice(DolphindbLayout.of(shape),
+        new PracticeOptions(clock, List.of(faults), PracticeShape.USUAL));
   }
 
   Upgrade.Result run(String playbook, Map<String, Object> settings, String... limit) throws IOException {

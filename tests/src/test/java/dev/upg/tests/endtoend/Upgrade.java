@@ -66,7 +66,8 @@ final class Upgrade implements AutoCloseable {
 
   Upgrade(Path playbook, PracticeShape shape, String... faults) throws IOException {
     this.playbook = playbook;
-    cluster = new PegasusPractice(PegasusLayout.of(shape), new PracticeOptions(clock, List.of(faults), PracticeShape.USUAL));
+    cluster = new PegasusPractice(PegasusLayout.of(shape),
+        new PracticeOptions(clock, List.of(faults), PracticeShape.USUAL));
     before = cluster.snapshot();
   }
 

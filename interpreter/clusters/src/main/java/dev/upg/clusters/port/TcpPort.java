@@ -11,7 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /** A port on loopback that serves each connection on a thread of its own. Closing it cuts them. */
 public final class TcpPort implements AutoCloseable {
   /** Serves one connection, which is closed afterwards. */
-  public interface Service { void serve(Socket connection) throws IOException, InterruptedException; }
+  public interface Service {
+    void serve(Socket connection) throws IOException, InterruptedException;
+  }
 
   private final ServerSocket socket;
   private final Service service;

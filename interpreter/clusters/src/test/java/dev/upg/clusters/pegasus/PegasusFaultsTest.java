@@ -52,14 +52,16 @@ class PegasusFaultsTest {
     var shape = new PracticeShape(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(3));
     assertThrows(IllegalArgumentException.class, () -> PracticeClusters.of("pegasus")
         .plan(new PracticeOptions(Clock.system(), List.of("flaps=replica-4"), shape)));
-    PracticeClusters.of("pegasus").plan(new PracticeOptions(Clock.system(), List.of("flaps=replica-4"), PracticeShape.USUAL));
+    PracticeClusters.of("pegasus")
+        .plan(new PracticeOptions(Clock.system(), List.of("flaps=replica-4"), PracticeShape.USUAL));
   }
 
   @Test
   void eachFaultIsOneLineAndTakesWhatItsHelpSays() {
     for (var fault : PracticeClusters.of("pegasus").faults()) {
       assertFalse(fault.description().contains("\n"), fault::toString);
-      PracticeClusters.of("pegasus").plan(new PracticeOptions(Clock.system(), List.of(fault.name()), PracticeShape.USUAL));
+      PracticeClusters.of("pegasus")
+          .plan(new PracticeOptions(Clock.system(), List.of(fault.name()), PracticeShape.USUAL));
     }
   }
 

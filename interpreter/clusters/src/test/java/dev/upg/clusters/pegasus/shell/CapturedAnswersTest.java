@@ -101,7 +101,8 @@ class CapturedAnswersTest {
   void unknownCommandShowsTheHelp() throws Exception {
     var clock = new HandClock(SampleCluster.local("2026-11-20 23:06:44"));
     var request = new ShellRequest(VERSION, CONFIG_FILE, directory, 1, METAS, List.of("bogus_command"));
-    var lines = new AdminShell(killed(clock), clock, ShellListener.NONE).run(request, true, true).stdout().lines().skip(9).toList();
+    var lines = new AdminShell(killed(clock), clock, ShellListener.NONE).run(request, true, true).stdout().lines()
+        .skip(9).toList();
     assertEquals("ERROR: invalid subcommand 'bogus_command'", lines.get(0));
     assertEquals("Usage:", lines.get(1));
     assertEquals("\thelp                    ", lines.get(2));
@@ -181,7 +182,8 @@ class CapturedAnswersTest {
   }
 
   private String errors(AdminShell shell, String metas, String line) throws Exception {
-    var text = shell.run(new ShellRequest(VERSION, CONFIG_FILE, directory, 1, metas, List.of(line)), true, true).stderr();
+    var text = shell.run(new ShellRequest(VERSION, CONFIG_FILE, directory, 1, metas, List.of(line)), true, true)
+        .stderr();
     assertNotEquals("", text);
     return text;
   }
