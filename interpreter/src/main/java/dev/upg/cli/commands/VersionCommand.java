@@ -5,7 +5,6 @@ import dev.upg.cli.terminal.Exit;
 import dev.upg.run.session.ThisProcess;
 import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -67,17 +66,17 @@ final class VersionCommand extends Subcommand {
         + known.getProperty("date", "date unknown") + ", with Java " + known.getProperty("java", "unknown");
   }
 
-  /** The folder of the jar, or of the classes. */
+  /** The folder of upg's jar, which is first on the class path. A class from a package's startup archive has no location of its own. */
   private static Path home() {
-    try {
-      return Path.of(VersionCommand.class.getProtectionDomain().getCodeSource().getLocation().toURI()).getParent();
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
-    }
+    return Path.of(classPath()[0]).toAbsolutePath().getParent();
+  }
+
+  private static String[] classPath() {
+    return System.getProperty("java.class.path").split(File.pathSeparator);
   }
 
   private static String libraries() {
-    return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+    return Arrays.stream(classPath())
         .map(entry -> entry.substring(entry.lastIndexOf('/') + 1)).filter(name -> name.matches(".*-[0-9].*\\.jar"))
         .map(name -> name.replaceFirst("-([0-9].*)\\.jar$", " $1")).sorted().collect(Collectors.joining(", "));
   }
