@@ -3,7 +3,7 @@ package dev.upg.clusters.dolphindb.model;
 import java.time.Instant;
 
 /**
- * A replica that is brought to its chunk's version, or made anew on another node.
+ * A replica that is updated to its chunk's version, or rebuilt on another node.
  *
  * @param since when it reached its stage
  */
