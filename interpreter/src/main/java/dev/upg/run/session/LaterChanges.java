@@ -1,8 +1,8 @@
 package dev.upg.run.session;
 
 import dev.upg.language.diagnostic.Names;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.clock.TimeText;
-import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Holder;
@@ -14,21 +14,26 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** What other runs changed since a run was last at work: continuing that one may undo it. */
 final class LaterChanges {
-  /** As exact as the clocks of nodes are read. */
-  private static final Duration SECOND = Duration.ofSeconds(1);
+  /** An age is the difference of two readings of a node's clock, and {@code clock.sh} may be up to a second off in each. */
+  private static final Duration AGE_ERROR = Duration.ofSeconds(2);
   private static final String SETTING = "set ";
 
   private LaterChanges() {}
 
-  /** @param last by the name of a node, the run that changed it last */
-  static Map<String, LockFailure.Held> of(Map<String, LockFailure.Held> last, RunRecord record, Instant since,
-      Instant now) {
-    var later = new LinkedHashMap<>(last);
-    later.values().removeIf(change -> change.holder().run().equals(record.folder().name()) || !isLater(change, since,
-        now));
+  /**
+   * @param probe returns, by the name of a node, the run that changed it last
+   * @param run the run whose own changes don't count
+   */
+  static Map<String, LockFailure.Held> of(Supplier<Map<String, LockFailure.Held>> probe, String run, Instant since,
+      Clock clock) {
+    // Before the probe: waiting for a slow node must not make the changes on the others seem recent.
+    var now = clock.now();
+    var later = new LinkedHashMap<>(probe.get());
+    later.values().removeIf(change -> change.holder().run().equals(run) || !isLater(change, since, now));
     return later;
   }
 
@@ -46,8 +51,8 @@ final class LaterChanges {
   /** By the clock of whoever began that run; by the node's, too, as those may differ, and a run may be at work for long. */
   private static boolean isLater(LockFailure.Held change, Instant since, Instant now) {
     try {
-      return now.minus(change.idle()).minus(SECOND).isAfter(since) || Instant.parse(change.holder().since()).isAfter(
-          since);
+      return now.minus(change.idle()).minus(AGE_ERROR).isAfter(since)
+          || Instant.parse(change.holder().since()).isAfter(since);
     } catch (DateTimeException e) {
       // A file that somebody wrote by hand.
       return false;

@@ -333,9 +333,9 @@ public final class RunSession {
       return;
     }
     var record = undone.map(earlier -> earlier.run().record()).orElse(own);
-    var later = LaterChanges.of(hold.nodes().lastChanges(), record,
+    var later = LaterChanges.of(hold.nodes()::lastChanges, record.folder().name(),
         undone.isPresent() || record.processes().isEmpty() ? record.opened().at() : record.processes().getLast().at(),
-        clock.now());
+        clock);
     undone.ifPresent(
         earlier -> later.values().removeIf(change -> earlier.isRolledBackBy(change.holder(), request.store())));
     try {
