@@ -3,6 +3,7 @@ package dev.upg.tests.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,8 +128,26 @@ class RunningFromTest {
   void aProcessThatCannotBeInspectedIsAnError() throws IOException {
     start(home.resolve("bin"), "keeper", "-role", "replica");
     var asked = SERVER + "folders: [\"bin\"], programs: [\"keeper\"]";
-    var said = MACHINE.said(home, "readlink() { return 1; }; sleep() { :; }\n", asked).toString();
+    var said = MACHINE.said(home, "readlink() { return 1; }\n", asked).toString();
     assertTrue(said.contains("may be this server, but its working directory can't be read"), said);
+  }
+
+  /**
+   * The first process of a PID namespace stays in the middle of its exit until the others are reaped, and {@code cat} reaps none. It is
+   * killed between the listing and the inspection.
+   */
+  @Gate
+  @Test
+  void aProcessThatIsSlowToExitIsNotFound() throws IOException {
+    start(home.resolve("bin"), "keeper");
+    var namespace = new ProcessBuilder("unshare", "--pid", "sh", "-c",
+        "exec 3<&0; ./keeper -role replica <&3 & cat <&3 & echo up; exec cat").directory(home.resolve("bin").toFile())
+        .start();
+    started.add(namespace);
+    assertEquals(6, namespace.getInputStream().readNBytes(6).length, "both say `up`");
+    assertEquals(List.of("[]"), MACHINE.said(home, """
+        readlink() { kill -KILL "$pid"; while command readlink "$1" > /dev/null; do :; done; return 1; }
+        """, SERVER + "folders: [\"bin\"], programs: [\"keeper\"]"));
   }
 
   /** Each of the other processes matches the pattern, but runs another program. */
