@@ -9,6 +9,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -130,6 +132,38 @@ class PackageTest {
     assertDone(again);
     assertEquals(List.of(), again.changes());
     assertEquals(1, old().size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cp .packages/old-*/bin/server bin/server", "rm -r bin && mv .packages/old-*/bin .",
+      "rm -r bin && cp -Rp .packages/old-*/bin . && rm -r .packages/old-*"})
+  void anArchiveWhoseOldFilesWereRestoredByHandIsInstalledAgain(String restore) throws Exception {
+    var archive = archive("two.tgz", "server-2/bin/server");
+    assertDone(here.run(archive, home, REPLACE));
+    assertDone(here.run(archive, home, "remote here in into \"" + restore + "\""));
+    assertDone(here.run(archive, home, REPLACE));
+    assertEquals("two.tgz", text("bin/server"));
+    assertEquals("one", Files.readString(old().getLast().resolve("bin/server")));
+    assertEquals(List.of(), here.run(archive, home, REPLACE).changes());
+  }
+
+  /** Jars have the version in their names. */
+  @Test
+  void anArchiveWhoseNewFilesWereRemovedByHandIsInstalledAgain() throws Exception {
+    var archive = archive("two.tgz", "server-2/bin/it's 2.jar");
+    assertDone(here.run(archive, home, REPLACE));
+    assertDone(here.run(archive, home, "remote here in into \"rm -r bin && cp -R .packages/old-*/bin .\""));
+    assertDone(here.run(archive, home, REPLACE));
+    assertEquals("two.tgz", text("bin/it's 2.jar"));
+  }
+
+  @Test
+  void anInstalledFileThatWasPatchedIsLeftAlone() throws Exception {
+    var archive = archive("two.tgz", "server-2/bin/server", "server-2/etc/the config.ini");
+    write(home.resolve("etc/the config.ini"), "mine, and longer than the program");
+    assertDone(here.run(archive, home, REPLACE));
+    write(home.resolve("bin/server"), "patched");
+    assertEquals(List.of(), here.run(archive, home, REPLACE).changes());
   }
 
   @Test
