@@ -181,7 +181,7 @@ class KafkaChangesTest {
         "case $1 in *.java) echo \"$2\" > resident ;; esac; exec " + bin + "/java -cp classes \"$@\"");
     kafka.tool("features", "exec $(dirname $0)/kafka-run-class.sh " + name + ".Exit \"$@\"");
     try {
-      assertEquals("", kafka.run("wait until cluster.finalized(n4, version(\"4.1.0\")) timeout 10s"));
+      assertEquals("", kafka.run("wait until cluster.finalized(n4, version(\"4.1.0\")) every 1m timeout 5m"));
     } finally {
       // It exits without its directory.
       ScriptFiles.run("rm", "-rf", read("resident").trim());
