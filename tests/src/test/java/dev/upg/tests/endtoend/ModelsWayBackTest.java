@@ -4,12 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.Thorough;
 import dev.upg.cli.Session;
+import dev.upg.practice.PracticeCluster;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
 import dev.upg.run.clock.Clock;
 import dev.upg.tests.check.Programs;
 import dev.upg.tests.crash.Rehearsal;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -46,11 +50,26 @@ final class ModelsWayBackTest {
     var clock = Clock.leaping();
     try (var cluster = new Rehearsal(playbook.toString(), Map.of()).database()
         .plan(new PracticeOptions(clock, List.of(), PracticeShape.USUAL)).start()) {
-      new WayBack(cluster, playbook, folder, (status, arguments) -> {
+      var wayBack = new WayBack(cluster, playbook, folder, (status, arguments) -> {
         var result = new Session(folder).on(clock).run(arguments.toArray(String[]::new));
         assertEquals(status, result.code(), result::seen);
         return result.seen();
-      }).prove(List.of(System.getProperty("positions", "first,middle,last").split(",")));
+      });
+      for (var position : System.getProperty("positions", "first,middle,last").split(",")) {
+        wayBack.prove(List.of(position));
+        waitForStableRun(cluster, clock);
+      }
+    }
+  }
+
+  /**
+   * Pegasus's preflight refuses a server that was started four times, less than ten minutes apart. The hosts' own clock doesn't
+   * skip the wait, so their lists of starts are deleted.
+   */
+  private static void waitForStableRun(PracticeCluster cluster, Clock clock) throws IOException, InterruptedException {
+    clock.sleep(Duration.ofMinutes(10));
+    for (var home : cluster.homes().values()) {
+      Files.deleteIfExists(home.resolve("pegasus/replica.starts"));
     }
   }
 }
