@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 record HostPattern(List<String> names, Optional<Long> port) {
   private static final Pattern BRACKETED_PORT = Pattern.compile("\\[(.+)]:([0-9]{1,9})");
-  private static final Pattern PORT = Pattern.compile("((?:[^:\\[\\]]|\\[[^]]*])*):([0-9]{1,9})");
+  private static final Pattern PORT = Pattern.compile("((?:[^:\\[\\]]|\\[[^]]*])*+):([0-9]{1,9})");
   private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}._-]*");
   private static final Pattern IPV6 = Pattern
       .compile("[0-9a-fA-F:.]*:[0-9a-fA-F:.]*:[0-9a-fA-F:.]*(%[\\p{L}\\p{N}._-]+)?");

@@ -67,7 +67,7 @@ public final class ProjectSettings {
       new Fixed("privilege_escalation.become_exe sudo_become_plugin.executable ANSIBLE_BECOME_EXE ANSIBLE_SUDO_EXE",
           "((/usr)?/bin/)?sudo", SUDO),
       new Fixed("privilege_escalation.become_flags sudo_become_plugin.flags ANSIBLE_BECOME_FLAGS ANSIBLE_SUDO_FLAGS",
-          "(-[HSn]+ *)*", SUDO),
+          "(-[HSn]+ *)*+", SUDO),
       new Fixed("sudo_become_plugin.chdir ANSIBLE_SUDO_CHDIR", "", SUDO),
       new Fixed("defaults.executable ANSIBLE_EXECUTABLE", "(\\S*/)?([bd]a)?sh", "upg runs commands with `sh`"),
       new Fixed("defaults.ask_pass ANSIBLE_ASK_PASS", "(?i)false|no|off|[nf0]", LOGIN),

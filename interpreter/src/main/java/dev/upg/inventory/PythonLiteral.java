@@ -24,9 +24,9 @@ final class PythonLiteral {
     }
   }
 
-  private static final Pattern NUMBER = Pattern.compile("0[xX](_?[0-9a-fA-F])+|0[oO](_?[0-7])+|0[bB](_?[01])+"
-      + "|(?<float>([0-9](_?[0-9])*)?\\.([0-9](_?[0-9])*)([eE][-+]?[0-9](_?[0-9])*)?"
-      + "|[0-9](_?[0-9])*\\.([eE][-+]?[0-9](_?[0-9])*)?|[0-9](_?[0-9])*[eE][-+]?[0-9](_?[0-9])*)|0(_?0)*|[1-9](_?[0-9])*");
+  private static final Pattern NUMBER = Pattern.compile("0[xX](_?[0-9a-fA-F])++|0[oO](_?[0-7])++|0[bB](_?[01])++"
+      + "|(?<float>([0-9](_?[0-9])*+)?\\.([0-9](_?[0-9])*+)([eE][-+]?[0-9](_?[0-9])*+)?"
+      + "|[0-9](_?[0-9])*+\\.([eE][-+]?[0-9](_?[0-9])*+)?|[0-9](_?[0-9])*+[eE][-+]?[0-9](_?[0-9])*+)|0(_?0)*+|[1-9](_?[0-9])*+");
   private static final Pattern WORD = Pattern.compile("True|False|None");
   private static final int MAX_DEPTH = 100;
   /** Stands for the end of the text. */

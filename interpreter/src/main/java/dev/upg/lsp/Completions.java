@@ -34,8 +34,8 @@ import org.eclipse.lsp4j.jsonrpc.messages.Either;
 
 /** What can be typed at the cursor, the most specific first. The editor filters by the prefix. */
 final class Completions {
-  private static final Pattern NUMBER = Pattern.compile("((?:\\d+[a-z]+)*\\d+)[a-zA-Z]*");
-  private static final Pattern ALLOW = Pattern.compile("# upg: allow (?:[\\w-]+, *)*([\\w-]*)");
+  private static final Pattern NUMBER = Pattern.compile("((?:\\d+[a-z]+(?=\\d))*+\\d+)[a-zA-Z]*");
+  private static final Pattern ALLOW = Pattern.compile("# upg: allow (?:[\\w-]+, *)*+([\\w-]*)");
   private static final Set<String> BEFORE_NEW_NAME = Set.of("let", "foreach", "rescue", "param", "record", "fun",
       "action",
       "scope", "module", "playbook");

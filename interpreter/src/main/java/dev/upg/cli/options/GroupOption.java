@@ -22,7 +22,7 @@ public final class GroupOption {
   void read(List<String> all) {
     groups.clear();
     for (var text : all) {
-      if (!text.matches("[^=\\s]+=[^,\\s]+(, ?[^,\\s]+)*")) {
+      if (!text.matches("[^=\\s]+=[^,\\s]+(, ?[^,\\s]+)*+")) {
         throw new ParameterException(spec.commandLine(), "`--group` expects NAME=GROUP, found `" + text + "`");
       }
       var name = text.substring(0, text.indexOf('='));

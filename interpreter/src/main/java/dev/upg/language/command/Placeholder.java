@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 public record Placeholder(int start, int end, String name, String value, boolean isWhole) {
   private static final Pattern JINJA = Pattern
-      .compile("\\{\\{-?\\s*(([A-Za-z_]\\w*)(?:\\.\\w+|\\[[^\\]{}]*\\])*)\\s*(\\|[^{}]*)?-?\\}\\}");
+      .compile("\\{\\{-?\\s*(([A-Za-z_]\\w*)(?:\\.\\w+|\\[[^\\]{}]*\\])*+)\\s*(\\|[^{}]*)?-?\\}\\}");
   /** Words of Go's templates, by the page of its package text/template. */
   private static final Set<String> OF_GO = Set.of("end", "else", "break", "continue");
 

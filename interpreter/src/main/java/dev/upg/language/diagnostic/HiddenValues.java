@@ -14,7 +14,7 @@ final class HiddenValues {
   /** At the beginning of a line; all behind it is the value. */
   private static final Pattern KEY = Pattern.compile("[\\s{-]*[\"']?[\\w.-]+[\"']?\\s*(=|:(?=\\s|$))");
   private static final Pattern VARIABLE = Pattern.compile("\\s+[\\w.-]+=");
-  private static final Pattern VALUE = Pattern.compile("(\"[^\"]*\"|'[^']*'|[^\\s\"'])*[\"']?");
+  private static final Pattern VALUE = Pattern.compile("(\"[^\"]*\"|'[^']*'|[^\\s\"'])*+[\"']?");
 
   private static final Pattern SPACES = Pattern.compile("\\s+");
 

@@ -23,7 +23,7 @@ final class ToolHabits {
   private static final Pattern SHELL_TEST = Pattern
       .compile("\\s*(\\}?\\s*el(se )?if|if|while)\\s+(\\[\\[?\\s.*\\s]|test\\s).*");
   private static final Pattern YAML = Pattern.compile("\\s*(-\\s+)?([\\p{L}_][\\w.]*):(\\s.*)?");
-  private static final Pattern HYPHENS = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_]*(-[\\p{L}\\p{N}_]+)+");
+  private static final Pattern HYPHENS = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_]*(-[\\p{L}\\p{N}_]+)++");
   private static final Set<String> PREFIXES = Set.of("f", "r", "b", "u", "fr", "rf");
 
   /** Keywords of Ansible's plays and tasks, by its page "Playbook Keywords". */

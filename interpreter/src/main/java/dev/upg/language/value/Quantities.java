@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Durations and sizes from text, in the units of the language. */
 public final class Quantities {
   private static final Pattern DURATION_PART = Pattern.compile("(\\d{1,12})(ms|s|m|h|d)");
-  private static final Pattern DURATION = Pattern.compile("(\\d{1,12}(ms|s|m|h|d))+");
+  private static final Pattern DURATION = Pattern.compile("(\\d{1,12}(ms|s|m|h|d))++");
   private static final Pattern SIZE = Pattern.compile("(\\d{1,15})(B|kB|MB|GB|TB|KiB|MiB|GiB|TiB)");
   public static final Map<String, Long> MILLISECONDS = Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L, "d",
       86_400_000L);

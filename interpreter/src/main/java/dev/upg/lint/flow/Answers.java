@@ -224,10 +224,10 @@ record Answers(Commands commands) {
 
   /** {@code lists} says whether the text has a line for each server. */
   private Optional<Flaw> substring(Term check, String pattern, List<Term> requests, boolean lists) {
-    if (pattern.matches("\\w+(\\|\\w+)+")) {
+    if (pattern.matches("\\w+(\\|\\w+)++")) {
       return Flaw.ofAny(Stream.of(pattern.split("\\|", -1)).map(one -> substring(check, one, requests, lists)));
     }
-    if (lists && pattern.matches("(\\(\\?m\\))?(\\\\[sb]|[A-Za-z_ ^+*|():\"'])+") && !Vocabulary.DOWN.names(pattern)
+    if (lists && pattern.matches("(\\(\\?m\\))?(\\\\[sb]|[A-Za-z_ ^+*|():\"'])++") && !Vocabulary.DOWN.names(pattern)
         && !pattern.matches(".*(DN|Not|self).*")) {
       return otherLine(check);
     }

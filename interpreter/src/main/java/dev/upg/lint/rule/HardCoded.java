@@ -23,7 +23,7 @@ final class HardCoded {
   private static final Pattern IPV4 = Pattern.compile(
       "(?<![\\d.\\w])((25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(?![\\d.\\w])");
   private static final Pattern HOST_NAME = Pattern
-      .compile("(?<![\\w./@-])([a-z][a-z0-9-]*\\.)+[a-z][a-z0-9-]*:\\d{2,5}(?!\\d)");
+      .compile("(?<![\\w./@-])([a-z][a-z0-9-]*\\.)++[a-z][a-z0-9-]*:\\d{2,5}(?!\\d)");
 
   private HardCoded() {}
 

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /** Ansible's host patterns, for {@code --limit}. Unlike there, a term that matches nothing is an error: it may be a misspelled exclusion. */
 final class Limit {
-  private static final Pattern TERM = Pattern.compile("(?:[^\\s:\\[]|\\[[^]]*]?)+");
+  private static final Pattern TERM = Pattern.compile("(?:[^\\s:\\[]|\\[[^]]*]?)++");
   private static final Pattern SUBSCRIPT = Pattern.compile("([^~].*)\\[(?:(-?\\d{1,9})|(\\d{1,9})[:-](\\d{0,9}))]");
   private static final Pattern WILDCARD = Pattern.compile("\\[!?[^]\\[\\\\&^]+]|(?s:.)");
 

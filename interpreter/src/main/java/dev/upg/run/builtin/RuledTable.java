@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param cells of each row, by column
  */
 record RuledTable(List<String> columns, List<List<String>> cells) {
-  private static final Pattern RULER = Pattern.compile("( -+)+ *");
+  private static final Pattern RULER = Pattern.compile("( -+)++ *");
   private static final Pattern DASHES = Pattern.compile("-+");
 
   static Optional<RuledTable> find(String text) {

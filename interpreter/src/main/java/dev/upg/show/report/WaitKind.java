@@ -35,7 +35,7 @@ record WaitKind(List<Evidence.Wait> waits) {
     var titles = waits.stream().map(wait -> words(wait.span().title())).distinct().toList();
     return Collections.max(titles, Comparator.comparingInt(List::size)).stream()
         .map(word -> word.isBlank() || titles.stream().allMatch(title -> title.contains(word)) ? word : "…")
-        .collect(Collectors.joining()).replaceAll("…( ?…)+", "…");
+        .collect(Collectors.joining()).replaceAll("…( ?…)++", "…");
   }
 
   private static List<String> words(String title) {

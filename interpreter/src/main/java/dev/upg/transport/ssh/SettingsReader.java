@@ -23,7 +23,7 @@ final class SettingsReader {
   private static final int SSH_PORT = 22;
   private static final int RSA_BITS = 1024;
   /** As sshd_config(5) has it under TIME FORMATS. */
-  private static final Pattern TIME = Pattern.compile("(?:\\d{1,6}[smhdwSMHDW])*(?:\\d{1,6}[smhdwSMHDW]?)");
+  private static final Pattern TIME = Pattern.compile("(?:\\d{1,6}[smhdwSMHDW](?=\\d))*+\\d{1,6}[smhdwSMHDW]?");
   private static final Pattern TIME_PART = Pattern.compile("(\\d+)([a-zA-Z]?)");
   private static final Map<String, Long> SECONDS = Map.of("", 1L, "s", 1L, "m", 60L, "h", 3_600L, "d", 86_400L, "w",
       604_800L);

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** One version of the database, and where it comes from. */
 sealed interface Release {
-  Pattern VERSION = Pattern.compile("(?:^|[-_])v?(\\d+(?:\\.\\d+)+)");
+  Pattern VERSION = Pattern.compile("(?:^|[-_])v?(\\d+(?:\\.\\d+)++)");
   String ARCHIVE_HELP = "Or use the vendor's archives: `--practice-from FILE --practice-to FILE`.";
 
   String name();
