@@ -150,6 +150,16 @@ final class RareScenariosTest {
         new Round(true, List.of(new Change(Change.Kind.LEADER_MOVED, 1)), false, List.of()));
   }
 
+  @Test
+  void aCommandInsertedDuringARollbackStartsOverWithTheRest() throws IOException {
+    play(
+        statement(1, Kind.NODES, 0, Set.of(), statement(2, Kind.WORK, -1, Set.of()),
+            statement(3, Kind.RESTART, 0, Set.of(Option.IF_ROLLS_BACK))),
+        List.of(new Disaster(Disaster.Kind.KILL_BEFORE_ENTRY, 3, 1, 4),
+            new Disaster(Disaster.Kind.FAILED_START, 2, 0, 0)),
+        new Round(true, List.of(new Change(Change.Kind.COMMAND_INSERTED, 2)), false, List.of()));
+  }
+
   private static Statement statement(int id, Kind kind, int target, Set<Option> options, Statement... body) {
     return new Statement(id, kind, target, options, List.of(body), List.of());
   }

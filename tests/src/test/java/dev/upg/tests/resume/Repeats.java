@@ -49,9 +49,17 @@ record Repeats(List<Request> rollbacks, List<Event.Note> answers, Log log) {
   /** Whether a rollback or {@code --edited rerun} between the two may have made the work start over. One in another node's turn doesn't. */
   boolean startedOver(Request one, Request other) {
     return answers.stream().anyMatch(yes -> yes.topic() == Event.Topic.COMMAND && isBetween(yes, one, other))
-        || rollbacks.stream().anyMatch(rollback -> isBetween(rollback, one, other) && (rollback.items().isEmpty()
-            || one.items().isEmpty() || rollback.node().equals(one.node())
-            || rollback.items().stream().anyMatch(one.items()::contains)));
+        || rollbacks.stream().anyMatch(rollback -> (isBetween(rollback, one, other)
+            || (one.verb().equals("insert") && failsBetween(rollback, one, other)))
+            && (rollback.items().isEmpty() || one.items().isEmpty() || rollback.node().equals(one.node())
+                || rollback.items().stream().anyMatch(one.items()::contains)));
+  }
+
+  /** A rollback ends with its {@code fail}. After a kill, the resume reaches that only after it has run the inserted commands. */
+  private boolean failsBetween(Request rollback, Request one, Request other) {
+    return log.notes(Event.Topic.EXIT).stream()
+        .filter(exit -> exit.time() > rollback.time() && exit.text().contains("rolled back")).limit(1)
+        .anyMatch(exit -> isBetween(exit, one, other));
   }
 
   private static boolean isBetween(Event event, Request one, Request other) {
