@@ -150,6 +150,7 @@ class OpenmldbFenceTest {
     }
   }
 
+  @Timeout(3600)
   @ParameterizedTest
   @ValueSource(strings = {"writes-paused", "many-partitions"})
   void aFenceTakesFiveRequestsAndFourForEachLeader(String fault) throws Exception {
