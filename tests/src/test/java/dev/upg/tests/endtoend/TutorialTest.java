@@ -126,7 +126,9 @@ class TutorialTest {
       return run("sh ../filter < ../output");
     }
     if (command.startsWith("upg ")) {
-      upg.getOutputStream().write((command.substring(4) + "\n").getBytes(StandardCharsets.UTF_8));
+      // No shell reads this line, and the process's two streams are merged already.
+      var words = command.substring(4).replace(" 2>&1", "");
+      upg.getOutputStream().write((words + "\n").getBytes(StandardCharsets.UTF_8));
       upg.getOutputStream().flush();
       var said = new StringBuilder();
       for (var line = printed.readLine(); !line.equals(ManyCommands.END); line = printed.readLine()) {
