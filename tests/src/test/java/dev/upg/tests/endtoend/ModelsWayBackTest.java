@@ -55,7 +55,7 @@ final class ModelsWayBackTest {
         assertEquals(status, result.code(), result::seen);
         return result.seen();
       });
-      for (var position : System.getProperty("positions", "first,middle,last").split(",")) {
+      for (var position : System.getProperty("positions", "first,middle,last").split(",", -1)) {
         wayBack.prove(List.of(position));
         waitForStableRun(cluster, clock);
       }
