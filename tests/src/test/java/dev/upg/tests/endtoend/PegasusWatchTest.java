@@ -362,6 +362,8 @@ final class PegasusWatchTest {
     private final AtomicLong machineAt = new AtomicLong();
     /** How long after the death the limit was lifted: the cluster's time without that of this machine, which may be slow. */
     private final AtomicReference<Duration> lifted = new AtomicReference<>();
+    /** Likewise, until the last scope was left. */
+    private final AtomicReference<Duration> restored = new AtomicReference<>();
     private final Runnable kill;
 
     Death(Upgrade upgrade, String wait) throws IOException {
@@ -382,10 +384,16 @@ final class PegasusWatchTest {
         kill.run();
       }
       if (at.get() != null && upgrade.now().leader().filter(leader -> leader.addSecondaryMax() > 0).isPresent()) {
-        lifted.compareAndSet(null,
-            Duration.between(at.get(), event.at()).minusNanos(System.nanoTime() - machineAt.get()));
+        lifted.compareAndSet(null, until(event));
+      }
+      if (at.get() != null && event instanceof RunEvent.ScopeLeft) {
+        restored.set(until(event));
       }
       return false;
+    }
+
+    private Duration until(RunEvent event) {
+      return Duration.between(at.get(), event.at()).minusNanos(System.nanoTime() - machineAt.get());
     }
 
     void begin(RunEvent event) {
@@ -399,8 +407,7 @@ final class PegasusWatchTest {
     }
 
     void assertRestored(Upgrade.Result run) {
-      var restored = run.events().stream().filter(RunEvent.ScopeLeft.class::isInstance).toList().getLast().at();
-      var took = Duration.between(at.get(), restored);
+      var took = restored.get();
       assertTrue(took.compareTo(PROMISED) < 0, () -> "restored after " + took);
       assertEquals("UPG9017", run.failure().code().id(), run::toString);
       assertTrue(run.failure().toString().contains(OTHER + " is not responding"), run.failure()::toString);
