@@ -40,7 +40,8 @@ for node in "${NODES[@]}"; do
   expect "the files on $node" "$(on "$node" cat /etc/redis/note /etc/redis/sentinel.note /var/tmp/restarted | xargs)" 'new new ran'
 done
 
-# A copy without the failover is refused at the primary.
+# In a copy without the failover step, the stop fails over.
 grep -v 'step "fail over"' "$HERE/../../playbooks/redis/restart.upg" > copy.upg
-PLAYBOOK=copy.upg upg 3 run --limit "$(leader)"
-says 'was not stopped, because it is the primary'
+primary=$(leader)
+PLAYBOOK=copy.upg upg 0 run --limit "$primary"
+[ "$(leader)" != "$primary" ] || fail "$primary is still the primary"
