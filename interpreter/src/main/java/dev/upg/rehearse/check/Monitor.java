@@ -117,7 +117,9 @@ public final class Monitor {
   private void beforeChange(Entry.Intent intent) throws IOException {
     var subject = subject(intent);
     var down = down();
-    observe(node -> down.contains(node) && (stale || !node.equals(subject)));
+    // A stop such as a signal may have taken effect only after the check that followed it.
+    boolean stopped = lastChange.containsKey(subject) && lastChange.get(subject).meaning().takesDown();
+    observe(node -> down.contains(node) ? stale || !node.equals(subject) : stopped && node.equals(subject));
     stale = false;
     if (down().contains(subject) && !isCleanup(intent)
         && intent.key().itemName().isPresent()

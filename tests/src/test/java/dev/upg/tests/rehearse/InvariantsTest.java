@@ -161,6 +161,23 @@ final class InvariantsTest {
     find(List.of(toy.run(ROLL, 0).undisturbed()), Invariant.AVAILABILITY, "1 down at once, 0 allowed");
   }
 
+  /** The server exits only after the command has returned: here, during the probe. */
+  @ParameterizedTest
+  @ValueSource(strings = {"signal(node)", "remote node accept [0, 1] \"kill -TERM 99999999\""})
+  void aStopThatTakesEffectLaterIsNoticed(String stop) throws IOException {
+    toy.describe("max_down: 0");
+    Files.writeString(toy.file("check"), "#!/bin/sh\ncat running\n");
+    find(List.of(toy.run("""
+        ## @disrupts
+        action signal(node: node) { remote node "true"; remote node "true" }
+        foreach node in kv {
+          %s
+          probe node "rm running"
+          remote node "./kv start"
+          wait until healthy(kv) timeout 1m
+        }""".formatted(stop), 0).undisturbed()), Invariant.AVAILABILITY, "1 down at once, 0 allowed");
+  }
+
   @Test
   void aRestartThatAResumeRepeats() throws IOException {
     afterDisaster(toy.run("""
