@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -183,6 +184,19 @@ class PatroniTest {
   void aSwitchoverThatDoesNotComeEndsTheRun(String edits, String expected) throws IOException {
     run(edits(edits), "cluster.move_leader(pg[0], service.Rollout(service.Release(version(\"15.18\")), limit: 30m))")
         .assertEnds(Optional.of(expected));
+  }
+
+  @Test
+  void aPrimaryThatComesBackAfterTheSwitchoverIsNamed() throws IOException {
+    var promoted = new AtomicBoolean();
+    run((name, body) -> {
+      if (name.equals("switchover")) {
+        promoted.set(true);
+        return "200 Successfully switched";
+      }
+      return name.equals("pg-2") && promoted.getAndSet(false) ? body.replace("\"replica\"", "\"primary\"") : body;
+    }, "cluster.move_leader(pg[0], service.Rollout(service.Release(version(\"15.18\")), limit: 1m))")
+        .assertEnds(Optional.of("pg-1 is the primary again. Run `patronictl switchover`"));
   }
 
   @Test
