@@ -59,11 +59,12 @@ final class LoopOrder {
         .thenComparing(item -> started.indexOf(item.place())));
   }
 
-  /** An item waits for its turn if the check that stopped it probed what {@code order by} probes, such as who leads, and no scope is in force there. */
+  /** An item waits for its turn if the check that stopped it probed what {@code order by} probes, such as who leads, and no open scope there has sent a change. */
   private boolean defer(Item item) {
     var refused = ledger.history().refusal(item.place());
     if (loop.orderBy().isEmpty() || refused.isEmpty()
-        || ledger.unreached().stream().anyMatch(scope -> scope.isUnder(item.place()))) {
+        || ledger.unreached().stream()
+            .anyMatch(scope -> scope.isUnder(item.place()) && ledger.state().hasSent(scope.parent()))) {
       return false;
     }
     try {

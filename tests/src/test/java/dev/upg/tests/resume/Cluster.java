@@ -70,9 +70,13 @@ final class Cluster {
     }
   }
 
-  /** A node goes first as long as a setting of its work stays in force. If it must not lead then, only the operator can help. */
+  /** A node goes first as long as a setting of its work may be in force. If it must not lead then, only the operator can help. */
   void moveLeaderOffSetting() {
-    if (nodes().stream().flatMap(node -> node.settings.entrySet().stream())
+    // A new machine has no record of whether an interrupted command ran.
+    boolean isUnknown = log.requests().stream().anyMatch(request -> request.verb().equals("set")
+        && request.outcome() == Outcome.INTERRUPTED && request.items().contains(leader)
+        && node(request.node()).machine > 0);
+    if (isUnknown || nodes().stream().flatMap(node -> node.settings.entrySet().stream())
         .anyMatch(setting -> setting.getValue().equals(Node.OFF) && setting.getKey().contains("/" + leader))) {
       nodes().stream().filter(node -> node.isUp() && !node.dead && !node.name.equals(leader))
           .reduce((first, last) -> last).ifPresent(node -> leader = node.name);

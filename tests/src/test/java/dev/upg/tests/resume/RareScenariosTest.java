@@ -9,6 +9,7 @@ import dev.upg.tests.resume.Story.Disaster;
 import dev.upg.tests.resume.Story.Round;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -148,6 +149,23 @@ final class RareScenariosTest {
             statement(3, Kind.TRY, 0, Set.of(Option.RESCUE_FAILS), statement(4, Kind.WORK, 0, Set.of())))),
         new Disaster(Disaster.Kind.FAILED_COMMAND, 4, 0, 0),
         new Round(true, List.of(new Change(Change.Kind.LEADER_MOVED, 1)), false, List.of()));
+  }
+
+  @Test
+  void aNewLeaderWhoseScopeHasSentNothingGoesLast() throws IOException {
+    var disasters = new ArrayList<>(List.of(new Disaster(Disaster.Kind.OUTAGE_BEFORE_EFFECT, 3, 0, 0)));
+    // One of these comes between the scope's entry in the journal and its first command.
+    for (int entries = 6; entries <= 11; entries++) {
+      disasters.add(new Disaster(Disaster.Kind.KILL_AFTER_ENTRY, 2, 0, entries));
+    }
+    for (var scope : List.of(Set.<Option>of(), Set.of(Option.STAYS))) {
+      for (var disaster : disasters) {
+        play(
+            statement(1, Kind.NODES, 0, Set.of(Option.LEADER_LAST), statement(2, Kind.WORK, -1, Set.of()),
+                statement(3, Kind.SCOPE, -1, scope)),
+            disaster, new Round(true, List.of(new Change(Change.Kind.LEADER_MOVED, 1)), false, List.of()));
+      }
+    }
   }
 
   @Test
