@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpServer;
 import dev.upg.Golden;
 import dev.upg.Thorough;
+import dev.upg.cases.ListJournal;
 import dev.upg.run.builtin.Natives;
+import dev.upg.run.state.Recording;
 import dev.upg.tests.check.Programs;
 import dev.upg.transport.ssh.MachineConnector;
 import dev.upg.transport.ssh.SshOptions;
@@ -57,6 +59,7 @@ class PatroniTest {
   private Path folder;
   private final List<HttpServer> servers = new ArrayList<>();
   private final List<String> patches = new CopyOnWriteArrayList<>();
+  private final List<String> switchovers = new CopyOnWriteArrayList<>();
 
   @AfterEach
   void stopServers() {
@@ -186,6 +189,16 @@ class PatroniTest {
         .assertEnds(Optional.of(expected));
   }
 
+  @ParameterizedTest
+  @CsvSource({"412 no good candidates have been found", "503 Switchover status unknown", "200 Successfully switched"})
+  void aResumeChoosesTheCandidateAgain(String response) throws IOException {
+    var changed = edits("cluster~\"replica\"~\"sync_standby\" & cluster~sync_standby~replica");
+    run((name, body) -> name.equals("switchover") ? response : switchovers.isEmpty() ? body : changed.apply(name, body),
+        "cluster.move_leader(pg[0], service.Rollout(service.Release(version(\"15.18\")), limit: 1m))", true);
+    assertEquals(List.of("pg-2", "pg-3"),
+        switchovers.stream().map(request -> request.replaceAll(".*\"candidate\": ?\"([^\"]*).*", "$1")).toList());
+  }
+
   @Test
   void aPrimaryThatComesBackAfterTheSwitchoverIsNamed() throws IOException {
     var promoted = new AtomicBoolean();
@@ -289,6 +302,10 @@ class PatroniTest {
   }
 
   private LibraryCase.Told run(BinaryOperator<String> edit, String statements) throws IOException {
+    return run(edit, statements, false);
+  }
+
+  private LibraryCase.Told run(BinaryOperator<String> edit, String statements, boolean resumes) throws IOException {
     var hosts = new StringBuilder("[pg]\n");
     var ports = new CopyOnWriteArrayList<Integer>();
     for (var member : List.of("pg-1", "pg-2", "pg-3")) {
@@ -301,8 +318,11 @@ class PatroniTest {
             patches.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
           }
           if (exchange.getRequestMethod().equals("POST")) {
-            var refusal = edit.apply(exchange.getRequestBody().readAllBytes().length > 2 ? "switchover" : "post",
-                "400 Bad Request");
+            var request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+            var refusal = edit.apply(request.length() > 2 ? "switchover" : "post", "400 Bad Request");
+            if (request.length() > 2) {
+              switchovers.add(request);
+            }
             exchange.sendResponseHeaders(Integer.parseInt(refusal.substring(0, 3)), 0);
             exchange.getResponseBody().write(refusal.substring(4).getBytes(UTF_8));
             return;
@@ -342,8 +362,15 @@ class PatroniTest {
       if (statements.startsWith(PREFLIGHT)) {
         LibraryCase.assertPlanFailsLikeRun(LibraryCase.bind(program, inventory, Map.of()), clock -> connector);
       }
-      return LibraryCase.run(LibraryCase.bind(program, inventory, Map.of()), Natives.all(), connector,
-          new LeapingClock());
+      var bound = LibraryCase.bind(program, inventory, Map.of());
+      if (!resumes) {
+        return LibraryCase.run(bound, Natives.all(), connector, new LeapingClock());
+      }
+      var journal = new ListJournal();
+      LibraryCase.run(bound, Natives.all(), connector, new LeapingClock(),
+          new Recording(journal, journal.history(), "test", false));
+      return LibraryCase.run(bound, Natives.all(), connector, new LeapingClock(),
+          new Recording(journal, journal.history(), "test", false));
     }
   }
 }
