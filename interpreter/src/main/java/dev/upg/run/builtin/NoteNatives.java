@@ -21,6 +21,7 @@ final class NoteNatives {
         call -> Value.bool(call.noted(call.text(0)).filter(Notes.Note::isInherited).isPresent()));
     natives.put("service._is_first", call -> Value.bool(call.first(call.text(0), call.text(1)).equals(call.text(1))));
     natives.put("service.is_given_up", call -> Value.bool(call.isGivenUp(call.node(0))));
+    natives.put("service._is_unfinished", call -> Value.bool(call.isUnfinished(call.node(0))));
     natives.put("service.is_selected", call -> Value.bool(call.isSelected(call.node(0))));
   }
 

@@ -169,6 +169,10 @@ public final class NativeCall {
     return frame.ledger().isGivenUp(node.name());
   }
 
+  public boolean isUnfinished(Value.NodeRef node) {
+    return frame.ledger().isUnfinished(node.name());
+  }
+
   public String first(String key, String value) {
     return frame.context().interpreter().first(key, value);
   }

@@ -284,6 +284,12 @@ public final class Ledger {
     return history().givenUp().containsKey(node) || leader.filter(run -> run.isGivenUp(node)).isPresent();
   }
 
+  /** Whether a loop's work on the node has sent a change, and hasn't ended. */
+  public boolean isUnfinished(String node) {
+    var own = leader.orElse(this).state;
+    return own.unfinished().stream().map(own::node).anyMatch(node::equals);
+  }
+
   public void giveUp(String node, String by, String reason, List<String> notRestored) {
     settle(now -> new Entry.GivenUp(now, node, by, reporter.hideSecrets(reason), notRestored));
   }

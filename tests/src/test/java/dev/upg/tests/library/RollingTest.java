@@ -145,6 +145,42 @@ class RollingTest {
   }
 
   @Test
+  void aClaimThatNoChangeFollowedLapsesOnResume() throws IOException {
+    assertEnds(resumeClaims(false, "b"), FAILED, "out of service: [b]");
+  }
+
+  @Test
+  void aLapsedClaimIsMadeAgain() throws IOException {
+    assertEnds(resumeClaims(false, "a"), FAILED, "out of service: [a]");
+  }
+
+  @Test
+  void aClaimThatAChangeFollowedHoldsOnResume() throws IOException {
+    assertEnds(resumeClaims(true, "b"), FAILED, "out of service: [a]");
+  }
+
+  /** The run fails after {@code a} has passed its check. Then the order of the loop puts {@code next} first. */
+  private Session.Result resumeClaims(boolean changes, String next) throws IOException {
+    Files.writeString(folder.resolve("claims.upg"), """
+        playbook "Claims"
+        use service
+        use "./toy.upg" as toy
+        inventory { group db: toy.Member { nodes 3 } }
+        let servers = db.map(node -> toy.server(node))
+        let rollout = service.Rollout(service.Release(version("2.0")), at_once: 2)
+        foreach node in db order by not toy.leads(node) {
+          require toy.server(node).claim(servers, rollout, busy -> []).is_empty()
+          if %s { remote node "true" }
+          require node.name == "none" else "out of service: ${service.out_of_service(servers)}"
+        }
+        """.formatted(changes));
+    Files.writeString(folder.resolve("leader"), "a");
+    assertEnds(run("claims.upg"), FAILED, "out of service: [a]");
+    Files.writeString(folder.resolve("leader"), next);
+    return new Session(folder).run("resume");
+  }
+
+  @Test
   void thePreflightRefusesBeforeAnyStop() throws IOException {
     assertEnds(run("rollback.upg", "--set", "version=0.9"), FAILED, "[nothing-to-restore]");
     assertEnds(run("upgrade.upg", "--set", "version=0.9", "--set", "install_command=true"), FAILED,
