@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 
 /** Follows the advice of the Pegasus library after a failure in the middle of a run. */
@@ -115,10 +116,15 @@ final class PegasusAdviceTest extends PegasusAdvice {
     assertUpgraded(NODE);
   }
 
+  /** In a scale-in, the server closes its replicas at its next config sync. That runs every 30 s, so the start varies. */
   @ParameterizedTest
-  @CsvSource({"high-availability.upg, --limit, replica-2", "scale-in.upg, --set, names=replica-2"})
-  void aServerThatGotAReplicaBackIsDrainedAgain(String playbook, String option, String value) throws Exception {
+  @CsvSource({"high-availability.upg, --limit, replica-2, PT0S", "scale-in.upg, --set, names=replica-2, PT0S",
+      "scale-in.upg, --set, names=replica-2, PT8S", "scale-in.upg, --set, names=replica-2, PT19S",
+      "scale-in.upg, --set, names=replica-2, PT27S"})
+  void aServerThatGotAReplicaBackIsDrainedAgain(String playbook, String option, String value, Duration delay)
+      throws Exception {
     cluster = new Upgrade("comes-back=" + NODE);
+    cluster.idle(delay);
     var failed = fails(run(playbook, option, value), "was not stopped: it has replicas");
     cluster.awaitHealthy();
     succeeds(follow(failed, "unknown. Run"));

@@ -313,6 +313,11 @@ final class Upgrade implements AutoCloseable {
     return cluster.snapshot();
   }
 
+  /** Advances the cluster's time. */
+  void idle(Duration time) throws InterruptedException {
+    clock.sleep(time);
+  }
+
   /** Its time passes only while somebody waits for it. */
   void awaitHealthy() throws InterruptedException {
     for (int second = 0; second < 3600 && !now().healthy(); second++) {

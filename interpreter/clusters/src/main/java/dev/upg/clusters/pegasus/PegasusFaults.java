@@ -92,7 +92,7 @@ final class PegasusFaults implements ShellListener, CommandWatcher {
     if (words.getFirst().equals("nodes")) {
       synchronized (model) {
         wasSeenEmpty = faults.argument(Fault.COMES_BACK).flatMap(model::replicaNamed)
-            .filter(server -> drained.contains(server.address()) && server.counts().serving() == 0).isPresent();
+            .filter(server -> server.counts().serving() == 0).isPresent();
       }
     }
     if (!words.getFirst().equals("balance") && !words.getFirst().equals("propose")) {
@@ -151,9 +151,18 @@ final class PegasusFaults implements ShellListener, CommandWatcher {
   /** Strikes after the drain's last check. Until then, a command on this host may be a renewal of the lock. */
   private void giveBack(SshHost host) {
     synchronized (model) {
-      if (wasSeenEmpty && faults.strikesOnce(Fault.COMES_BACK, host.name())) {
-        model.giveBack(model.replicaNamed(host.name()).orElseThrow().address());
+      var server = model.replicaNamed(host.name()).filter(ServerState::running).map(ServerState::address);
+      if (server.filter(this::hasFinishedDrain).isPresent() && faults.strikesOnce(Fault.COMES_BACK, host.name())) {
+        model.giveBack(server.orElseThrow());
       }
     }
+  }
+
+  /** A drain ends by closing the replicas. That of a blacklisted server leaves them open, and ends by restoring the assign delay. */
+  private boolean hasFinishedDrain(Address server) {
+    var cluster = model.cluster();
+    return drained.contains(server) && cluster.replicasOf(server) == 0
+        && model.leader().filter(leader -> leader.blackList.contains(server))
+            .map(leader -> leader.assignDelayMs >= cluster.config().assignDelayMs()).orElse(wasSeenEmpty);
   }
 }
