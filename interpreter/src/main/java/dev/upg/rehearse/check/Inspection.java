@@ -12,6 +12,7 @@ import dev.upg.rehearse.plan.Takedown;
 import dev.upg.rehearse.plan.Trace;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,14 +71,28 @@ public record Inspection(ClusterControl cluster, Baseline baseline, Monitor moni
       int before = baseline.before().server(name).starts();
       long found = exact ? server.starts() - before : monitor.stops().getOrDefault(name, 0);
       // A check can miss a quick restart, so one is always allowed.
-      long expected = exact
-          ? baseline.after().server(name).starts() - before
-          : Math.max(1, baseline.takedowns().stream().filter(takedown -> takedown.node().equals(name)).count());
+      long expected = exact ? baseline.after().server(name).starts() - before : Math.max(1, usualOutages(name));
       if (found > expected || exact && finished && found < expected) {
         add(Invariant.CHANGED_ONCE, name + " was restarted " + times(found) + ", expected " + times(expected),
             monitor.lastChange(name));
       }
     }
+  }
+
+  /**
+   * Those of the undisturbed run, and one for each of its other changes that this trial saw take the server down. A hand-over, for example, can make
+   * it unhealthy so briefly that only some runs notice.
+   */
+  private long usualOutages(String server) {
+    var usual = outages(baseline.takedowns(), server);
+    var changes = baseline.changes().stream().map(change -> change.intent().key().route()).collect(Collectors.toSet());
+    return usual.size() + outages(monitor.takedowns(), server).stream().distinct()
+        .filter(route -> changes.contains(route) && !usual.contains(route)).count();
+  }
+
+  private static List<Place> outages(List<Takedown> takedowns, String server) {
+    return takedowns.stream().filter(takedown -> takedown.node().equals(server))
+        .map(takedown -> takedown.by().key().route()).toList();
   }
 
   private static String times(long count) {
