@@ -12,7 +12,6 @@ import dev.upg.rehearse.plan.Takedown;
 import dev.upg.rehearse.plan.Trace;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.Place;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,15 +62,20 @@ public record Inspection(ClusterControl cluster, Baseline baseline, Monitor moni
             : " before a `@gate` check had passed for " + String.join(" and ", takedown.unchecked()));
   }
 
-  /** @param finished whether fewer restarts are wrong too */
-  public void changedOnce(boolean finished) {
+  /**
+   * @param finished whether fewer restarts are wrong too
+   * @param real whether the servers are real, so that what a check sees depends on timing
+   */
+  public void changedOnce(boolean finished, boolean real) {
     boolean exact = cluster.features().contains(Feature.SIMULATION);
     for (var server : state.servers()) {
       var name = server.name();
       int before = baseline.before().server(name).starts();
       long found = exact ? server.starts() - before : monitor.stops().getOrDefault(name, 0);
       // A check can miss a quick restart, so one is always allowed.
-      long expected = exact ? baseline.after().server(name).starts() - before : Math.max(1, usualOutages(name));
+      long expected = exact
+          ? baseline.after().server(name).starts() - before
+          : Math.max(1, outages(baseline.takedowns(), name).size() + (real ? missedOutages(name) : 0));
       if (found > expected || exact && finished && found < expected) {
         add(Invariant.CHANGED_ONCE, name + " was restarted " + times(found) + ", expected " + times(expected),
             monitor.lastChange(name));
@@ -80,19 +84,20 @@ public record Inspection(ClusterControl cluster, Baseline baseline, Monitor moni
   }
 
   /**
-   * Those of the undisturbed run, and one for each of its other changes that this trial saw take the server down. A hand-over, for example, can make
-   * it unhealthy so briefly that only some runs notice.
+   * The outages that only timing can have hidden from the undisturbed run, one for each change that it ran too. A hand-over can be over before a
+   * check sees it. A known stop can't, but it is hidden if the server still seems down from a hand-over.
    */
-  private long usualOutages(String server) {
+  private long missedOutages(String server) {
     var usual = outages(baseline.takedowns(), server);
-    var changes = baseline.changes().stream().map(change -> change.intent().key().route()).collect(Collectors.toSet());
-    return usual.size() + outages(monitor.takedowns(), server).stream().distinct()
-        .filter(route -> changes.contains(route) && !usual.contains(route)).count();
+    boolean onlyStops = usual.stream().allMatch(change -> change.meaning().takesDown());
+    var unseen = baseline.changes().stream().map(change -> change.intent().key().route())
+        .filter(route -> usual.stream().noneMatch(change -> change.key().route().equals(route))).toList();
+    return outages(monitor.takedowns(), server).stream().filter(change -> !onlyStops || !change.meaning().takesDown())
+        .map(change -> change.key().route()).distinct().filter(unseen::contains).count();
   }
 
-  private static List<Place> outages(List<Takedown> takedowns, String server) {
-    return takedowns.stream().filter(takedown -> takedown.node().equals(server))
-        .map(takedown -> takedown.by().key().route()).toList();
+  private static List<Entry.Intent> outages(List<Takedown> takedowns, String server) {
+    return takedowns.stream().filter(takedown -> takedown.node().equals(server)).map(Takedown::by).toList();
   }
 
   private static String times(long count) {

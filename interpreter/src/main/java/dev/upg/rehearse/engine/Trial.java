@@ -327,7 +327,7 @@ final class Trial implements AutoCloseable {
       inspection.allServersBack();
     }
     if (exact) {
-      inspection.changedOnce(!aborted);
+      inspection.changedOnce(!aborted, !stage.isModel);
     }
     // Real servers differ from one cluster to the next, for example in their leader.
     if (exact && stage.isModel && !hasFailed) {

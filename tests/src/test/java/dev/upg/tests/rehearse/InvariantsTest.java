@@ -190,18 +190,6 @@ final class InvariantsTest {
         }""", 1, "kill:29"), Invariant.CHANGED_ONCE, "kv-1 was restarted 2 times, expected once");
   }
 
-  /** Like a hand-over, the first command can make its server unhealthy for a moment. Only the trial sees that. */
-  @Test
-  void anOutageThatTheUndisturbedRunMissedIsNoSecondRestart(@TempDir Path outside) throws IOException {
-    var result = toy.run("""
-        remote kv[0] "mkdir '%s' || echo 2 > lag"
-        wait until healthy(kv) timeout 1m
-        restart(kv[0]); wait until healthy(kv) timeout 1m
-        remote kv[1] "true"
-        """.formatted(outside.resolve("ran")), 1, "kill:27");
-    assertEquals(List.of(List.of()), result.trials().stream().map(TrialResult::violations).toList());
-  }
-
   @Test
   void aSecondRestartThatTheUndisturbedRunNeverReached() throws IOException {
     afterDisaster(killedAfterTheProbe("""
