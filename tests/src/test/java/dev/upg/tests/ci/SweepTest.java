@@ -56,6 +56,17 @@ final class SweepTest {
     assertTrue(builds.size() == 1 && builds.getFirst().endsWith(" " + arguments), builds::toString);
   }
 
+  /** A part must pass on a machine where neither the gate nor another part has run. */
+  @ParameterizedTest
+  @ValueSource(strings = {"long", "long:FaultsTest", "rehearsals", "servers"})
+  void aPartThatMayStartAnyDatabaseInstallsThoseFromTheSystem(String part) throws Exception {
+    maven(0, "PassingTest");
+    project.run("sh", "-c", "echo \"$0\" > .ci/setup; chmod +x .ci/setup", "#!/bin/sh\necho \"$@\" >> installed");
+    assertEquals(0, sweep(part).code());
+    var installed = List.of(Files.readString(folder.resolve("installed")).split("\\s+", -1));
+    assertTrue(installed.containsAll(List.of("patroni", "cassandra")), installed::toString);
+  }
+
   @Test
   void eachFailureGetsItsCommandAndTheNextPartStillRuns() throws Exception {
     maven(0, "FaultsTest", "PassingTest");
