@@ -37,15 +37,11 @@
     <maven.test.skip>false</maven.test.skip>
     <!-- Passed on to the tests; true rewrites golden files and still fails the run. -->
     <golden.update>false</golden.update>
-    <!-- Which tests run, by their tags: the gate and the long ones have profiles of their own, below. -->
+    <!-- Which tests run, by their tags: the gate has a profile below, and .ci/sweep runs the others. -->
     <tests.wanted/>
     <tests.left.out>gate | thorough | servers | rehearsals</tests.left.out>
     <tests.named/>
-    <!-- Whether tests of many things of one kind try them all. -->
-    <tests.whole>false</tests.whole>
-    <!-- With 4, the JVM of the tests also uses its second compiler. -->
-    <tests.jit.level>1</tests.jit.level>
-    <!-- The seed of all random test input, of the order of the long tests, and of the rehearsed points. -->
+    <!-- The seed of all random test input and of the rehearsed points. -->
     <seed>1</seed>
   </properties>
 
@@ -104,6 +100,8 @@
       <!-- @Nullable, which NullAway checks. Nothing reads it at run time. -->
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.0</version><scope>provided</scope></dependency>
       <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${junit.version}</version><scope>test</scope></dependency>
+      <!-- .ci/job starts the sweep's tests with it, two at a time. -->
+      <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><version>1.13.4</version><scope>test</scope></dependency>
       <!-- Property-based tests of parsers, quoting and the model. -->
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version><scope>test</scope></dependency>
       <!-- What we write for machines is held against its JSON schema: our own, and OASIS' schema of SARIF, which the second one brings along. -->
@@ -145,12 +143,12 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <!-- The reports name a parameterized test's case, so .ci/sweep can print the command that repeats it. -->
+            <!-- The reports name a parameterized test's case, so .ci/skipped can list it. -->
             <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
               <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
             </statelessTestsetReporter>
-            <!-- As above, unless the tests run for long. -->
-            <argLine>-XX:TieredStopAtLevel=${tests.jit.level} -XX:+UseSerialGC -Xss16m</argLine>
+            <!-- As above. .ci/job has the same options. -->
+            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xss16m</argLine>
             <!-- Java takes the encoding of file names from the locale, and a login may have none. -->
             <environmentVariables><LANG>C.UTF-8</LANG></environmentVariables>
             <excludedEnvironmentVariables>LC_ALL,LC_CTYPE</excludedEnvironmentVariables>
@@ -160,7 +158,6 @@
               <golden.update>${golden.update}</golden.update>
               <upg.root>${maven.multiModuleProjectDirectory}</upg.root>
               <seed>${seed}</seed>
-              <sample.all>${tests.whole}</sample.all>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -336,34 +333,6 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-surefire-plugin</artifactId>
               <configuration><systemPropertyVariables><rehearse>--points 1</rehearse></systemPropertyVariables></configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <!-- What takes long by nature: every fault of every playbook, cuts and crashes at many points. `mvn -B verify -P thorough` -->
-    <profile>
-      <id>thorough</id>
-      <properties>
-        <tests.wanted>thorough | sampled</tests.wanted>
-        <tests.left.out/>
-        <tests.whole>true</tests.whole>
-      </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
-              <configuration>
-                <properties>
-                  <configurationParameters>
-                    junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$Random
-                    junit.jupiter.testmethod.order.default = org.junit.jupiter.api.MethodOrderer$Random
-                    junit.jupiter.execution.order.random.seed = ${seed}
-                  </configurationParameters>
-                </properties>
-              </configuration>
             </plugin>
           </plugins>
         </pluginManagement>

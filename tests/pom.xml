@@ -13,6 +13,7 @@
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId></dependency>
   </dependencies>
   <build>
@@ -328,6 +329,34 @@
                   <classpathScope>test</classpathScope>
                   <arguments><argument>-classpath</argument><classpath/><argument>dev.upg.tests.benchmark.ManyConnections</argument>
                     <argument>${maven.multiModuleProjectDirectory}</argument><argument>${toy.connections}</argument></arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- How many requests each database's upgrade sends to a node. -->
+    <profile>
+      <id>benchmark-requests</id>
+      <properties>
+        <counts>.</counts>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>requests</id>
+                <phase>test-compile</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments><argument>-classpath</argument><classpath/><argument>dev.upg.tests.benchmark.RequestCounts</argument>
+                    <argument>${counts}</argument></arguments>
                 </configuration>
               </execution>
             </executions>

@@ -28,9 +28,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Runs {@code upg rehearse} for the lines of {@code rehearsals.txt}. {@code -Dplaybooks=REGEX} selects lines, and
  * {@code -Drehearse='--points all'} overrides their options. {@code -Dseed=N} picks the points, and
- * {@code -Drotation=N} adds that seed's turns of the {@link Rotation}, with N points each.
+ * {@code -Dturn=N} replaces the lines with that turn of the {@link Rotation}.
  */
 final class RehearsalsTest {
+  private static final int POINTS_PER_TURN = 3;
   /** After these, a shipped playbook needs nothing but {@code upg resume} or {@code upg abort}. */
   private static final Set<String> UNATTENDED = Set.of("kill", "kills", "abort", "drop", "drops");
   /**
@@ -81,9 +82,11 @@ final class RehearsalsTest {
 
   private static Stream<Rehearsal> selected() {
     var wanted = Pattern.compile(System.getProperty("playbooks", "")).asPredicate();
-    var selected = Stream.concat(Rehearsal.all().stream().map(line -> line.with("--seed " + Seed.VALUE)),
-        Rotation.turns(Rehearsal.all(), Seed.VALUE, Integer.getInteger("rotation", 0)).stream())
-        .filter(rehearsal -> wanted.test(rehearsal.playbook())).toList();
+    var turn = Long.getLong("turn");
+    var lines = turn == null
+        ? Rehearsal.all().stream().map(line -> line.with("--seed " + Seed.VALUE))
+        : Rotation.turn(Rehearsal.all(), turn, POINTS_PER_TURN).stream();
+    var selected = lines.filter(rehearsal -> wanted.test(rehearsal.playbook())).toList();
     assertFalse(selected.isEmpty(), "-Dplaybooks matches no line of rehearsals.txt");
     return selected.stream().map(rehearsal -> rehearsal.with("--jobs 1").with(System.getProperty("rehearse", "")));
   }

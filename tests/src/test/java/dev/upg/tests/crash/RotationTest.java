@@ -15,11 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class RotationTest {
   private static final Pattern ID = Pattern.compile("(?m)^\\s*([a-z-]+:\\S+)");
@@ -29,7 +26,7 @@ final class RotationTest {
 
   @Gate
   @Test
-  void consecutiveSeedsReachEveryDisasterOnEveryNode() throws IOException {
+  void consecutiveTurnsReachEveryDisasterOnEveryNode() throws IOException {
     Files.writeString(folder.resolve("a.upg"), """
         playbook "Nothing"
         inventory { group kv { nodes 3..; home: path } }
@@ -42,25 +39,18 @@ final class RotationTest {
     int points = Math.ceilDiv(all.size(), turns);
     var narrowed = List.of(line.with("--limit kv-2 --only kill --points 2"));
 
-    var reached = LongStream.range(1001, 1001 + turns * Rotation.PERIOD).boxed()
-        .flatMap(seed -> Rotation.turns(narrowed, seed, points).stream()).map(this::listed).toList();
+    var reached = LongStream.range(1001, 1001 + turns).boxed()
+        .flatMap(turn -> Rotation.turn(narrowed, turn, points).stream()).map(this::listed).toList();
 
     assertTrue(points > 20, all::toString);
     assertEquals(List.of(points, points, points), reached.stream().map(List::size).toList());
     assertEquals(Set.copyOf(all), Set.copyOf(reached.stream().flatMap(List::stream).toList()));
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {0, 7, 999_999_999_999_999_990L})
-  void everyPlaybookHasATurnInEachPeriod(long first) {
-    var turns = LongStream.range(first, first + Rotation.PERIOD).boxed()
-        .flatMap(seed -> Rotation.turns(Rehearsal.all(), seed, 999_999).stream()).toList();
-    assertEquals(playbooks(Rehearsal.all().stream()), playbooks(turns.stream()));
-    assertEquals(List.of(), turns.stream().filter(turn -> turn.values("--skip").getFirst().startsWith("-")).toList());
-  }
-
-  private static List<String> playbooks(Stream<Rehearsal> rehearsals) {
-    return rehearsals.map(Rehearsal::playbook).distinct().sorted().toList();
+  @Test
+  void theLargestSeedHasATurn() {
+    var turn = Rotation.turn(Rehearsal.all(), Long.MAX_VALUE, 999_999).getFirst();
+    assertTrue(Long.parseLong(turn.values("--skip").getFirst()) >= 0, turn::toString);
   }
 
   private List<String> listed(Rehearsal rehearsal) {

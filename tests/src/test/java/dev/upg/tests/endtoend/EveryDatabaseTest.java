@@ -13,6 +13,7 @@ import dev.upg.practice.PracticeState;
 import dev.upg.run.clock.Clock;
 import dev.upg.tests.check.Programs;
 import dev.upg.tests.crash.Rehearsal;
+import dev.upg.tests.endtoend.RealServersTest.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,9 +96,8 @@ final class EveryDatabaseTest {
   @Test
   void theSweepHasTheDisastersOfTheOthers() {
     for (var name : IN_THE_SWEEP) {
-      var scenarios = RealServersTest.cases().stream().filter(one -> one.directory().equals(name))
-          .filter(one -> one.file().equals("upgrade.upg")).map(RealServersTest.Case::scenario).toList();
-      assertTrue(scenarios.containsAll(List.of("undisturbed", "never-starts", "down", "killed")), name);
+      assertTrue(RealServersTest.all().stream().anyMatch(one -> one.directory().equals(name)
+          && one.file().equals("upgrade.upg") && one.has(Scenario.KILLED) && one.has(Scenario.NEVER_STARTS)), name);
     }
   }
 

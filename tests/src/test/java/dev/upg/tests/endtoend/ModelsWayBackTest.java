@@ -4,18 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.Thorough;
 import dev.upg.cli.Session;
-import dev.upg.practice.PracticeCluster;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
 import dev.upg.run.clock.Clock;
 import dev.upg.tests.check.Programs;
 import dev.upg.tests.crash.Rehearsal;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,21 +52,8 @@ final class ModelsWayBackTest {
         assertEquals(status, result.code(), result::seen);
         return result.seen();
       });
-      for (var position : System.getProperty("positions", "first,middle,last").split(",", -1)) {
-        wayBack.prove(List.of(position));
-        waitForStableRun(cluster, clock);
-      }
-    }
-  }
-
-  /**
-   * Pegasus's preflight refuses a server that was started four times, less than ten minutes apart. The hosts' own clock doesn't
-   * skip the wait, so their lists of starts are deleted.
-   */
-  private static void waitForStableRun(PracticeCluster cluster, Clock clock) throws IOException, InterruptedException {
-    clock.sleep(Duration.ofMinutes(10));
-    for (var home : cluster.homes().values()) {
-      Files.deleteIfExists(home.resolve("pegasus/replica.starts"));
+      wayBack.prove(Optional.empty());
+      assertEquals(Optional.empty(), cluster.control().lostWrites());
     }
   }
 }

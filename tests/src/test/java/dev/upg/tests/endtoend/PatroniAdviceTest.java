@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.upg.Thorough;
 import dev.upg.clusters.folder.ScriptedCluster;
 import dev.upg.practice.PracticeClusters;
 import dev.upg.practice.PracticeFolders;
@@ -28,14 +29,13 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Follows the commands that the Patroni module's messages advise, on real servers. */
-@Tag("servers")
+@Thorough
 @Isolated
 final class PatroniAdviceTest {
   private static final Path PLAYBOOK = Programs.ROOT.resolve("playbooks/patroni/upgrade.upg");

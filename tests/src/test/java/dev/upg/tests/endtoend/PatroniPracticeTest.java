@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Thorough;
 import dev.upg.practice.PracticeClusters;
 import dev.upg.practice.PracticeFolders;
 import dev.upg.practice.PracticeOptions;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * PostgreSQL streams before Patroni reports it as running. If the practice cluster's {@code check} asked only
  * PostgreSQL, a run could start while its preflight still fails.
  */
-@Tag("servers")
+@Thorough
 final class PatroniPracticeTest {
   @Test
   void aMemberIsHealthyOnlyIfPatroniSaysSo(@TempDir Path folder) throws IOException {

@@ -1,10 +1,12 @@
 package dev.upg.tests.endtoend;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Golden;
 import dev.upg.clusters.folder.ScriptedCluster;
+import dev.upg.practice.ClusterControl;
 import dev.upg.practice.PracticeClusters;
 import dev.upg.practice.PracticeFolders;
 import dev.upg.practice.PracticeOptions;
@@ -22,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -30,19 +33,36 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Runs the playbooks of {@code servers.txt} on real servers under a live writer.
- * {@code -Dservers=etcd,kafka/upgrade.upg} and {@code -Dscenarios=killed} select cases.
- */
+/** Runs the cases of {@code servers.txt} on real servers under a writer. {@code -Dservers=etcd,kafka/racks} selects some. */
 @Tag("servers")
 @Isolated
 class RealServersTest {
+  private static final Pattern FIRST_NODE = Pattern.compile("▸ (\\S+) +1 of ");
+
   @TempDir
   private Path folder;
 
-  record Case(String directory, String file, String scenario, Map<String, String> options) {
+  enum Scenario { REFUSED, ROLLED_BACK, DOWN, KILLED, NEVER_STARTS, UNDISTURBED }
+
+  record Case(String name, String file, Set<Scenario> scenarios, Map<String, String> options) {
+    static Case parse(String line) {
+      var words = line.split(" +");
+      var options = new TreeMap<String, String>();
+      Stream.of(words).skip(3).map(word -> word.split("=", 2)).forEach(pair -> options.put(pair[0], pair[1]));
+      var scenarios = Stream.of(words[2].toUpperCase(Locale.ROOT).replace('-', '_').split(",")).map(Scenario::valueOf);
+      return new Case(words[0], words[1], scenarios.collect(Collectors.toSet()), options);
+    }
+
+    String directory() {
+      return name.substring(0, name.indexOf('/'));
+    }
+
     Path playbook() {
-      return Programs.ROOT.resolve("playbooks").resolve(directory).resolve(file);
+      return Programs.ROOT.resolve("playbooks").resolve(directory()).resolve(file);
+    }
+
+    boolean has(Scenario scenario) {
+      return scenarios.contains(scenario);
     }
 
     Optional<String> option(String name) {
@@ -51,55 +71,37 @@ class RealServersTest {
 
     @Override
     public String toString() {
-      return directory + "/" + file + " " + scenario + (options.isEmpty() ? "" : " " + options);
+      return name;
     }
   }
 
-  static List<Case> cases() {
-    var cases = new ArrayList<Case>();
-    for (var line : Golden.read(Programs.RESOURCES.resolve("servers.txt")).lines().toList()) {
-      var words = line.split(" +");
-      if (!line.isBlank() && !line.startsWith("#")
-          && (isSelected("servers", words[0]) || isSelected("servers", words[0] + "/" + words[1]))) {
-        var options = new TreeMap<String, String>();
-        Stream.of(words).skip(3).map(word -> word.split("=", 2)).forEach(pair -> options.put(pair[0], pair[1]));
-        Stream.of(words[2].split(",")).filter(scenario -> isSelected("scenarios", scenario))
-            .forEach(scenario -> cases.add(new Case(words[0], words[1], scenario, options)));
-      }
-    }
-    for (var name : System.getProperty("servers", "").split(",")) {
-      assertTrue(cases.stream().anyMatch(test -> (test.directory() + "/" + test.file()).startsWith(name)),
-          "servers.txt has no such case for " + name);
-    }
-    return cases;
+  static List<Case> all() {
+    return Golden.read(Programs.RESOURCES.resolve("servers.txt")).lines()
+        .filter(line -> !line.isBlank() && !line.startsWith("#")).map(Case::parse).toList();
   }
 
-  private static boolean isSelected(String property, String name) {
-    return List.of(System.getProperty(property, name).split(",")).contains(name);
+  static List<Case> selected() {
+    var names = System.getProperty("servers");
+    if (names == null) {
+      return all();
+    }
+    var selected = new ArrayList<Case>();
+    for (var name : names.split(",")) {
+      var cases = all().stream().filter(test -> test.name().equals(name) || test.directory().equals(name)).toList();
+      assertFalse(cases.isEmpty(), "servers.txt has no case for " + name);
+      selected.addAll(cases);
+    }
+    return selected;
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("cases")
+  @MethodSource("selected")
   @Timeout(value = 1, unit = TimeUnit.HOURS)
   void noAcknowledgedWriteIsLost(Case test) throws Exception {
     try (var cluster = start(test)) {
-      if (test.scenario().equals("rolled-back")) {
-        new WayBack(cluster, test.playbook(), folder, this::upg)
-            .prove(List.of(System.getProperty("positions", test.option("positions").orElse("first,middle,last"))
-                .split(",")));
-        return;
-      }
-      var parameters = parameters(test, cluster);
-      var run = UpgOverSsh.run(test.playbook(), cluster, parameters);
       long start = System.nanoTime();
-      var output = switch (test.scenario()) {
-        case "undisturbed", "withstood" -> upg(0, run);
-        case "down" -> repair(run, cluster);
-        case "refused" -> refuseAndFix(run, cluster, test.option("says").orElseThrow()) + upg(0, run);
-        case "never-starts" -> failAndFix(run, cluster) + upg(0, UpgOverSsh.resume(parameters));
-        case "killed" -> kill(run, test.option("kill-at")) + upg(0, UpgOverSsh.resume(parameters));
-        default -> throw new AssertionError("unknown scenario: " + test);
-      };
+      var parameters = parameters(test, cluster);
+      var output = play(test, cluster, parameters);
       double seconds = (System.nanoTime() - start) / 1e9;
       var versions = Set.copyOf(cluster.awaitHealthy().values());
       if (parameters.containsKey("version")) {
@@ -114,28 +116,68 @@ class RealServersTest {
     }
   }
 
+  /** Plays the case's scenarios, until the playbook has succeeded. Returns upg's output. */
+  private String play(Case test, ScriptedCluster cluster, Map<String, String> parameters) throws Exception {
+    var upg = new UpgOverSsh(folder);
+    var control = cluster.control();
+    var second = List.copyOf(control.nodes().keySet()).get(1);
+    var command = UpgOverSsh.run(test.playbook(), cluster, parameters);
+    var output = "";
+    if (test.has(Scenario.REFUSED)) {
+      output += upg.expect(3, command);
+      var refusal = Pattern.compile("(?s)preflight\\s+failed.*" + test.option("says").orElseThrow());
+      assertTrue(refusal.matcher(output).find(), output);
+      cluster.undoFaults();
+    }
+    if (test.has(Scenario.ROLLED_BACK)) {
+      new WayBack(cluster, test.playbook(), folder, upg::expect).prove(test.option("position"));
+    }
+    if (test.has(Scenario.DOWN)) {
+      cluster.awaitHealthy();
+      control.inject("down", second);
+    }
+    if (test.has(Scenario.NEVER_STARTS)) {
+      control.inject(ClusterControl.NEVER_STARTS, second);
+    }
+    if (test.has(Scenario.KILLED)) {
+      // The first node may be the one that doesn't start.
+      boolean atFirstNode = test.option("kill-at").isPresent() || test.has(Scenario.NEVER_STARTS);
+      output += upg.kill(command, test.option("kill-at").orElse(UpgOverSsh.STOP), atFirstNode ? 1 : 2);
+      command = UpgOverSsh.resume(parameters);
+    }
+    if (test.has(Scenario.NEVER_STARTS)) {
+      var failure = upg.expect(3, command);
+      assertOthersServe(failure, cluster);
+      output += failure;
+      control.heal(ClusterControl.NEVER_STARTS, second);
+      command = UpgOverSsh.resume(parameters);
+    }
+    var end = upg.expect(0, command);
+    if (test.has(Scenario.DOWN)) {
+      assertEquals(Optional.of(second), FIRST_NODE.matcher(end).results().map(match -> match.group(1)).findFirst(), end);
+    }
+    return output + end;
+  }
+
   private ScriptedCluster start(Case test) throws IOException {
     var context = new PracticeFolders.Context(folder, name -> Optional.ofNullable(System.getenv(name)),
         System.out::println);
-    var faults = test.option("fault")
-        .or(() -> Optional.of(test.scenario()).filter(Set.of("never-starts", "down")::contains)).stream().toList();
     var shape = new PracticeShape(test.option("from"), test.option("to"), Optional.empty(), Optional.empty());
     var plan = PracticeClusters
         .in(test.playbook().resolveSibling("practice").resolve(test.option("shape").orElse("")), context)
-        .plan(new PracticeOptions(Clock.system(), faults, shape));
+        .plan(new PracticeOptions(Clock.system(), test.option("fault").stream().toList(), shape));
     return (ScriptedCluster) UpgOverSsh.start(plan);
   }
 
   private static Map<String, String> parameters(Case test, ScriptedCluster cluster) {
     var parameters = UpgOverSsh.parameters(test.playbook(), cluster);
     parameters.putAll(test.options());
-    parameters.keySet().removeAll(Set.of("from", "to", "kill-at", "shape", "fault", "says"));
+    parameters.keySet().removeAll(Set.of("from", "to", "kill-at", "shape", "fault", "says", "position"));
     return parameters;
   }
 
-  /** The run must stop at the broken server, with all others still serving. */
-  private String failAndFix(List<String> run, ScriptedCluster cluster) throws Exception {
-    var output = upg(3, run);
+  /** The run must have stopped at the broken server. */
+  private static void assertOthersServe(String output, ScriptedCluster cluster) throws IOException {
     var failed = UpgOverSsh.failedNodes(output);
     assertEquals(1, failed.size(), output);
     for (var host : cluster.homes().keySet()) {
@@ -143,30 +185,5 @@ class RealServersTest {
         cluster.awaitHealthy(host);
       }
     }
-    cluster.undoFaults();
-    return output;
-  }
-
-  /** The fault has stopped the second host's server. */
-  private String repair(List<String> run, ScriptedCluster cluster) throws Exception {
-    var output = upg(0, run);
-    var first = Pattern.compile("▸ (\\S+) +1 of ").matcher(output).results().map(match -> match.group(1)).findFirst();
-    assertEquals(cluster.homes().keySet().stream().sorted().skip(1).findFirst(), first, output);
-    return output;
-  }
-
-  private String refuseAndFix(List<String> run, ScriptedCluster cluster, String reason) throws Exception {
-    var output = upg(3, run);
-    assertTrue(Pattern.compile("(?s)preflight\\s+failed.*" + reason).matcher(output).find(), output);
-    cluster.undoFaults();
-    return output;
-  }
-
-  private String kill(List<String> run, Optional<String> step) throws Exception {
-    return new UpgOverSsh(folder).kill(run, step.orElse(UpgOverSsh.STOP), step.isPresent() ? 1 : 2);
-  }
-
-  private String upg(int status, List<String> arguments) throws Exception {
-    return new UpgOverSsh(folder).expect(status, arguments);
   }
 }

@@ -31,7 +31,7 @@ public final class UpgProcess implements AutoCloseable {
   }
 
   /** The program of this build, without its launcher. Arguments that begin with {@code -X} are for Java. */
-  static UpgProcess start(Path folder, String... arguments) throws IOException {
+  public static UpgProcess start(Path folder, String... arguments) throws IOException {
     return start(folder, System.getProperty("java.class.path"), "dev.upg.cli.Main", arguments);
   }
 
@@ -46,7 +46,7 @@ public final class UpgProcess implements AutoCloseable {
   }
 
   /** The same under {@code strace}, which writes a line for each program that upg or its practice cluster starts. */
-  static UpgProcess startTraced(Path folder, Path trace, String... arguments) throws IOException {
+  public static UpgProcess startTraced(Path folder, Path trace, String... arguments) throws IOException {
     var line = new ArrayList<>(
         List.of("strace", "-f", "--seccomp-bpf", "-qq", "-e", "trace=execve", "-e", "signal=none",
             "-e", "status=successful", "-o", trace.toString()));

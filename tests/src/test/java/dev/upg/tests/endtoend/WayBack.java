@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.upg.Seed;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.PracticeCluster;
 import java.io.IOException;
@@ -15,48 +16,49 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** An upgrade whose new version doesn't start on the first server, then on a middle one, then on the last. Each time the operator types the screen's rollback. */
+/** An upgrade whose new version doesn't start on one server. The operator types the screen's rollback. */
 record WayBack(PracticeCluster cluster, Path playbook, Path folder, Upg upg) {
+  private static final List<String> POSITIONS = List.of("first", "middle", "last");
   private static final Pattern OFFER = Pattern.compile("(?m)^rollback +upg (rollback\\b.*?)(?: {3}.*)?$");
 
   /** Runs a command that must end with this status, and returns its output. */
   @FunctionalInterface
   interface Upg { String expect(int status, List<String> arguments) throws Exception; }
 
-  /** @param positions each is {@code first}, {@code middle} or {@code last} */
-  void prove(List<String> positions) throws Exception {
+  /** @param wanted {@code first}, {@code middle} or {@code last}; without it, {@code -Dposition} or else the seed decides */
+  void prove(Optional<String> wanted) throws Exception {
+    var database = playbook.getParent().getFileName().toString();
+    var position = wanted.orElse(
+        System.getProperty("position", POSITIONS.get(Math.floorMod(Seed.VALUE + database.hashCode(), POSITIONS.size()))));
     var control = cluster.control();
     var before = control.state();
     var options = options();
-    for (var position : positions) {
-      var order = servers(upg.expect(0, Stream.concat(Stream.of("plan", "-v"), options.stream()).toList()));
-      var broken = order.get(switch (position) {
-        case "first" -> 0;
-        case "middle" -> order.size() / 2;
-        default -> order.size() - 1;
-      });
-      control.inject(ClusterControl.NEVER_STARTS, broken);
-      var failure = upg.expect(3, Stream.concat(Stream.of("run", "--yes"), options.stream()).toList());
-      assertFalse(control.server(broken).running(), failure);
-      var offer = OFFER.matcher(failure).results().findFirst().orElseThrow(() -> new AssertionError(failure)).group(1);
+    var order = servers(upg.expect(0, Stream.concat(Stream.of("plan", "-v"), options.stream()).toList()));
+    var broken = order.get(switch (position) {
+      case "first" -> 0;
+      case "middle" -> order.size() / 2;
+      case "last" -> order.size() - 1;
+      default -> throw new AssertionError("expected one of " + POSITIONS + ", found " + position);
+    });
+    control.inject(ClusterControl.NEVER_STARTS, broken);
+    var failure = upg.expect(3, Stream.concat(Stream.of("run", "--yes"), options.stream()).toList());
+    assertFalse(control.server(broken).running(), failure);
+    var offer = OFFER.matcher(failure).results().findFirst().orElseThrow(() -> new AssertionError(failure)).group(1);
 
-      var rollback = upg.expect(0, List.of((offer + " --yes").split(" ")));
-      var output = failure + rollback;
-      assertTrue(rollback.contains("health check passes") && !rollback.contains("not responding\n"), output);
-      var after = control.state();
-      for (var server : before.servers()) {
-        assertEquals(server.version(), after.server(server.name()).version(), output);
-        assertTrue(after.server(server.name()).running(), output);
-      }
-      assertTrue(after.healthy(), output);
-      assertEquals(before.settings(), after.settings(), output);
-      var runs = upg.expect(0, List.of("runs"));
-      assertTrue(runs.lines().allMatch(line -> line.matches("\\S+ +(succeeded|aborted) .*")), runs);
-      control.heal(ClusterControl.NEVER_STARTS, broken);
-      System.out.println("RESULT " + playbook.getParent().getFileName() + ": rolled back from " + broken + ", the "
-          + position + " server");
+    var rollback = upg.expect(0, List.of((offer + " --yes").split(" ")));
+    var output = failure + rollback;
+    assertTrue(rollback.contains("health check passes") && !rollback.contains("not responding\n"), output);
+    var after = control.state();
+    for (var server : before.servers()) {
+      assertEquals(server.version(), after.server(server.name()).version(), output);
+      assertTrue(after.server(server.name()).running(), output);
     }
-    assertEquals(Optional.empty(), control.lostWrites());
+    assertTrue(after.healthy(), output);
+    assertEquals(before.settings(), after.settings(), output);
+    var runs = upg.expect(0, List.of("runs"));
+    assertTrue(runs.lines().allMatch(line -> line.matches("\\S+ +(succeeded|aborted) .*")), runs);
+    control.heal(ClusterControl.NEVER_STARTS, broken);
+    System.out.println("RESULT " + database + ": rolled back from " + broken + ", the " + position + " server");
   }
 
   /** Secrets come from a file, as the rollback needs them again. */

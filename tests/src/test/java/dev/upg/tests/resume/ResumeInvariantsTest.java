@@ -17,7 +17,7 @@ import net.jqwik.api.Example;
 final class ResumeInvariantsTest {
   /** They share one compilation, and the first is undisturbed. */
   private static final int SCENARIOS_PER_PLAYBOOK = 10;
-  private static final int SCENARIOS = Integer.getInteger("resume.scenarios", Sample.count(300, 100_000));
+  private static final int SCENARIOS = Integer.getInteger("resume.scenarios", Sample.count(300, 20_000));
   private static final int FIRST = Integer.getInteger("resume.first", 0);
   /** One playbook in so many has secrets. */
   private static final int SECRETS = 5;

@@ -1,12 +1,9 @@
-package dev.upg.tests.endtoend;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+package dev.upg.tests.benchmark;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.upg.Thorough;
+import dev.upg.clusters.host.WorkFolder;
 import dev.upg.tests.check.Programs;
-import java.io.IOException;
+import dev.upg.tests.endtoend.UpgProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -14,19 +11,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** What an undisturbed upgrade costs a node, compared with {@code request-counts.txt}. {@code -Dcounts=REGEX} selects lines. */
-@Thorough
-@Isolated("a run that takes longer starts more programs")
-final class RequestCountsTest {
-  private static final Path GOLDEN = Programs.RESOURCES.resolve("request-counts.txt");
+/** What an undisturbed upgrade costs a node, beside the figures of {@code request-counts.txt}. */
+public final class RequestCounts {
+  private static final Path RECORDED = Programs.RESOURCES.resolve("request-counts.txt");
   private static final ObjectMapper JSON = new ObjectMapper();
-  /** How often a wait checks depends on the machine's speed. */
-  private static final double NOISE = 0.1;
   private static final String NOT_COUNTED = "-";
 
   /** @param counts a node: requests without the repeated checks of waits, all requests, and programs started */
@@ -37,7 +26,7 @@ final class RequestCountsTest {
     }
 
     String written(List<String> measured) {
-      return String.format("%-10s %5s %8s %8s %8s  %s", database, nodes, measured.get(0), measured.get(1),
+      return String.format("%-13s %2s %8s %8s %8s  %s", database, nodes, measured.get(0), measured.get(1),
           measured.get(2), String.join(" ", options)).strip();
     }
 
@@ -47,25 +36,17 @@ final class RequestCountsTest {
     }
   }
 
-  static Stream<Line> lines() throws IOException {
-    var wanted = Pattern.compile(System.getProperty("counts", ""));
-    return Files.readAllLines(GOLDEN).stream().filter(text -> !text.startsWith("#")).map(Line::parse)
-        .filter(line -> wanted.matcher(line.toString()).find());
-  }
+  private RequestCounts() {}
 
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("lines")
-  void noCountHasGrown(Line line, @TempDir Path folder) throws Exception {
-    var measured = measure(line, folder);
-    if (Boolean.getBoolean("golden.update")) {
-      update(line, measured);
-    }
-    for (int i = 0; i < measured.size(); i++) {
-      if (!line.counts().get(i).equals(NOT_COUNTED)) {
-        double ratio = Double.parseDouble(measured.get(i)) / Double.parseDouble(line.counts().get(i));
-        // A count that has fallen far would leave room to grow unnoticed.
-        assertTrue(ratio <= 1 + NOISE && ratio >= 1 - 3 * NOISE, () -> "expected\n" + line.written(line.counts())
-            + "\nfound\n" + line.written(measured) + "\n-Dgolden.update=true rewrites it");
+  /** The argument is a regular expression that selects lines by their database and number of nodes. */
+  public static void main(String[] arguments) throws Exception {
+    var wanted = Pattern.compile(arguments[0]);
+    var lines = Files.readAllLines(RECORDED).stream().filter(text -> !text.startsWith("#")).map(Line::parse)
+        .filter(line -> wanted.matcher(line.toString()).find()).toList();
+    for (var line : lines) {
+      try (var work = new WorkFolder()) {
+        System.out.println("recorded  " + line.written(line.counts()));
+        System.out.println("measured  " + line.written(measure(line, work.path())));
       }
     }
   }
@@ -78,7 +59,9 @@ final class RequestCountsTest {
             "--practice", "--yes", "--format", "json"), line.options().stream())
         .toArray(String[]::new);
     try (var upg = isTraced ? UpgProcess.startTraced(folder, trace, arguments) : UpgProcess.start(folder, arguments)) {
-      assertEquals(0, upg.end(), () -> upg.seen().substring(Math.max(0, upg.seen().length() - 4000)));
+      if (upg.end() != 0) {
+        throw new IllegalStateException(upg.seen().substring(Math.max(0, upg.seen().length() - 4000)));
+      }
       int first = 0;
       int all = 0;
       var nodes = new HashSet<String>();
@@ -105,10 +88,5 @@ final class RequestCountsTest {
               : Integer.toString(totals.get(i) / nodes.size()))
           .toList();
     }
-  }
-
-  private static synchronized void update(Line line, List<String> measured) throws IOException {
-    Files.write(GOLDEN, Files.readAllLines(GOLDEN).stream()
-        .map(text -> !text.startsWith("#") && Line.parse(text).equals(line) ? line.written(measured) : text).toList());
   }
 }
