@@ -127,13 +127,14 @@ final class Limit {
     return IntStream.range(0, nodes.size()).filter(i -> i >= first && i <= last).mapToObj(nodes::get).toList();
   }
 
+  /** Without the anchor at its start, Java takes quadratic time to compile a long name. */
   private static String glob(String term) {
     return WILDCARD.matcher(term).results().map(found -> switch (found.group()) {
       case "*" -> ".*";
       case "?" -> ".";
       case String set when set.length() > 2 -> set.replace("[!", "[^");
       default -> Pattern.quote(found.group());
-    }).collect(Collectors.joining("", "", "\\z"));
+    }).collect(Collectors.joining("", "\\A", "\\z"));
   }
 
   private void report(String title) {
