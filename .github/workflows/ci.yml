@@ -33,28 +33,21 @@ jobs:
 
   sweep:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-    strategy:
-      fail-fast: false
-      matrix:
-        part: [properties, long, rehearsals, servers, machines]
     runs-on: ubuntu-24.04
-    timeout-minutes: 300
+    timeout-minutes: 360
     container:
       image: debian:12
       options: --init --privileged
     steps:
       - uses: actions/checkout@v4
       - uses: ./.github/actions/build-tools
-      # The seed is the day's number, so each night's rehearsals continue those of the nights before.
-      - run: HOME=/root .ci/sweep "$(($(date +%s) / 86400))" "$PART"
-        env:
-          PART: ${{ matrix.part }}
-          SWEEP_POINTS: 10
+      # The seed is the day's number, so a week reaches every job, and the disasters continue those of the week before.
+      - run: HOME=/root .ci/sweep "$(($(date +%s) / 86400))" --all
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: sweep-${{ matrix.part }}
+          name: sweep
           include-hidden-files: true
           path: |
-            **/target/surefire-reports
+            target/sweep/logs
             .upg/runs

@@ -27,14 +27,26 @@ record ProjectCopy(Path root) {
     return Files.writeString(root.resolve(name), text);
   }
 
-  /** Programs in {@code bin} come first on the PATH. {@code CI} is not inherited. */
+  /** A shell writes it, for the same reason as in {@link #copy}. */
+  void script(String name, String commands) throws IOException {
+    Files.createDirectories(root.resolve(name).getParent());
+    ScriptFiles.run("sh", "-c", "printf '#!/bin/sh\\n%s\\n' \"$1\" > \"$0\" && chmod +x \"$0\"",
+        root.resolve(name).toString(), commands);
+  }
+
   Result run(String... command) throws IOException, InterruptedException {
+    var process = start(command);
+    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return new Result(process.waitFor(), output);
+  }
+
+  /** Programs in {@code bin} come first on the PATH. {@code CI} is not inherited. */
+  Process start(String... command) throws IOException {
     var builder = new ProcessBuilder(List.of(command)).directory(root.toFile()).redirectErrorStream(true);
     builder.environment().merge("PATH", root.resolve("bin").toString(), (all, first) -> first + ":" + all);
     builder.environment().remove("CI");
     var process = builder.start();
     process.getOutputStream().close();
-    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return new Result(process.waitFor(), output);
+    return process;
   }
 }

@@ -4,20 +4,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.tests.check.Programs;
+import dev.upg.Thorough;
 import dev.upg.tests.ci.ProjectCopy.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The verdicts of {@code .ci/sweep} and {@code .ci/skipped}, with an {@code mvn} that leaves reports recorded from Surefire. */
+/** {@code .ci/sweep} in a small repository, whose build, JUnit and scenarios are scripts. It needs root, as the sweep does. */
+@Thorough
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class SweepTest {
+  private static final String COMMIT = "git add -A && git -c user.name=test -c user.email=test@localhost commit -qm next";
+
   @TempDir
   private Path folder;
 
@@ -25,149 +31,140 @@ final class SweepTest {
 
   @BeforeEach
   void project() throws Exception {
-    project = new ProjectCopy(folder).copy(".ci/sweep", ".ci/results", ".ci/skipped", ".ci/tests-of",
+    project = new ProjectCopy(folder).copy(".ci/sweep", ".ci/jobs", ".ci/job", ".ci/tests-of",
         "tests/src/test/resources/servers.txt", "tests/src/test/resources/rehearsals.txt");
-    project.write("tests/src/test/java/dev/upg/tests/endtoend/FaultsTest.java", "class Pegasus");
+    project.write(".ci/times.txt", "# Seconds.\nlong:FaultsTest 500\n");
+    project.write(".ci/release-check.txt", "machines\n");
+    project.write(".gitignore", "target/\n");
     project.write("interpreter/pom.xml", "");
     project.write("playbooks/pegasus/upgrade.upg", "");
     project.write("stdlib/src/main/resources/upg/pegasus/pegasus.upg", "");
+    project.write("tests/src/test/java/dev/upg/FaultsTest.java", "@Thorough class Pegasus");
+    project.write("tests/src/test/java/dev/upg/RehearsalsTest.java", "class");
+    project.write("tests/src/test/java/dev/upg/RealServersTest.java", "class");
     for (var name : List.of("etcd/refusals", "redis/cluster", "redis/crash-loop", "redis/refusals")) {
       project.write("tests/machines/" + name + ".sh", "");
     }
-  }
-
-  @Test
-  void theSeedReachesMaven() throws Exception {
-    maven(0, "PassingTest");
-    assertEquals(new Result(0, "passed  long:endtoend: 2 tests\n"), sweep("long:endtoend"));
-    assertTrue(Files.readString(folder.resolve("builds")).contains(" -Dseed=7 "));
+    project.script(".ci/setup", "echo \"$@\" >> target/installed");
+    project.script("upg", "echo \"java 25.0.3 (Vendor, $PWD)\"");
+    project.script("bin/mvn", "mkdir -p tests/target && echo junit.jar > tests/target/test-class-path");
+    project.script("bin/java", "echo \"$@\" >> ../target/started");
+    project.script("tests/machines/scenario", "echo \"$1\" >> target/started");
+    assertEquals(new Result(0, ""), shell("git init -q -b main && " + COMMIT));
   }
 
   @ParameterizedTest
   @CsvSource(delimiter = ';', textBlock = """
-      long:pegasus,FaultsTest ; -Dtest=**/pegasus/**/*Test,dev/upg/tests/endtoend/FaultsTest.java,FaultsTest -P thorough
-      rehearsals:etcd,pegasus ; -Drotation=2 -Dplaybooks=^(playbooks/)?(etcd|pegasus)(/|$)
-      servers:etcd,redis      ; -Dtest=RealServersTest -Dservers=etcd,redis""")
-  void severalNamesShareOneBuild(String part, String arguments) throws Exception {
-    maven(0, "PassingTest");
-    project.run("sh", "-c", "echo '#!/bin/sh' > .ci/setup; chmod +x .ci/setup");
-    assertEquals(0, sweep(part).code());
-    var builds = Files.readAllLines(folder.resolve("builds"));
-    assertTrue(builds.size() == 1 && builds.getFirst().endsWith(" " + arguments), builds::toString);
+      long:pegasus                ; -Dseed=15 -Dsample.all=true .* dev.upg.FaultsTest --include-tag thorough . sampled
+      rehearsals:etcd/restart.upg ; -Dplaybooks=..playbooks/..etcd/restart.upg. -Dupg.root.* dev.upg.RehearsalsTest
+      disasters:etcd/restart.upg  ; -Dplaybooks=..playbooks/..etcd/restart.upg. -Dturn=2 .* dev.upg.RehearsalsTest
+      servers:kafka/racks         ; -Dservers=kafka/racks .* dev.upg.RealServersTest""")
+  void aJobGetsItsTestsTheSeedAndTheDatabasesFromTheSystem(String part, String arguments) throws Exception {
+    assertEquals(0, project.run(".ci/sweep", "15", part).code());
+    assertTrue(started().size() == 1 && started().getFirst().matches(".*" + arguments + ".*"), started()::toString);
+    assertTrue(Files.readString(folder.resolve("target/installed")).contains("patroni cassandra"));
   }
 
-  /** A part must pass on a machine where neither the gate nor another part has run. */
+  @Test
+  void eachFailureGetsItsCommandAndTheOtherJobsStillRun() throws Exception {
+    project.script("tests/machines/scenario", "[ \"$1\" != redis/crash-loop ] || { echo 'm2 is down'; exit 1; }");
+    var swept = project.run(".ci/sweep", "7", "machines", "long");
+    assertEquals(1, swept.code());
+    assertTrue(swept.output().contains("  | m2 is down\n"), swept::output);
+    assertEquals("""
+        passed  long: 1 of 1 jobs passed
+        FAILED  machines: 2 of 3 jobs passed
+        To repeat the failures:
+          .ci/sweep 7 machines:redis/crash-loop
+        """, swept.output().replaceFirst("(?s).*started:\n", "").replaceAll(", in .*", ""));
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"long", "long:FaultsTest", "rehearsals", "servers"})
-  void aPartThatMayStartAnyDatabaseInstallsThoseFromTheSystem(String part) throws Exception {
-    maven(0, "PassingTest");
-    project.run("sh", "-c", "echo \"$0\" > .ci/setup; chmod +x .ci/setup", "#!/bin/sh\necho \"$@\" >> installed");
-    assertEquals(0, sweep(part).code());
-    var installed = List.of(Files.readString(folder.resolve("installed")).split("\\s+", -1));
-    assertTrue(installed.containsAll(List.of("patroni", "cassandra")), installed::toString);
+  @ValueSource(strings = {"exit 1", "echo '[         1 tests aborted         ]'",
+      "echo '[        10 containers skipped    ]'"})
+  void aFailedOrSkippedTestFailsItsJob(String junit) throws Exception {
+    project.script("bin/java", junit);
+    var swept = project.run(".ci/sweep", "7", "long");
+    assertTrue(swept.code() == 1 && swept.output().endsWith("  .ci/sweep 7 long:FaultsTest\n"), swept::output);
   }
 
   @Test
-  void eachFailureGetsItsCommandAndTheNextPartStillRuns() throws Exception {
-    maven(0, "FaultsTest", "PassingTest");
-    assertEquals(new Result(1, """
-        FAILED  long: 2 failed, 3 passed. To repeat the failures:
-                  .ci/sweep 7 long:FaultsTest
-        FAILED  properties: 2 failed, 3 passed. To repeat the failures:
-                  .ci/sweep 7 properties:FaultsTest
-        """), sweep("long", "properties"));
+  void noJobRunsAfterAFailedBuild() throws Exception {
+    project.script("bin/mvn", "exit 1");
+    assertEquals(1, project.run(".ci/sweep", "machines", "long").code());
+    assertEquals(List.of(), started());
   }
 
-  @Test
-  void aFailedRehearsalIsRepeatedByItsPlaybook() throws Exception {
-    maven(0, "RehearsalsTest");
-    assertEquals(new Result(1, """
-        FAILED  rehearsals:pegasus: 1 failed, 0 passed. To repeat the failures:
-                  .ci/sweep 7 rehearsals:pegasus/collector.upg
-        """), sweep("rehearsals:pegasus"));
-    assertEquals(1, sweep("rehearsals:pegasus/collector.upg").code());
+  @ParameterizedTest
+  @ValueSource(strings = {"INT", "TERM", "HUP", "KILL"})
+  void anInterruptedSweepLeavesNoProcessAndContinuesWhereItWas(String signal) throws Exception {
+    interrupt(signal, "7");
+
+    var swept = project.run(".ci/sweep");
+
+    assertEquals(List.of("etcd/refusals", "redis/crash-loop", "redis/crash-loop", "redis/refusals"), started());
+    assertEquals(1, swept.code(), swept::output);
+    assertTrue(swept.output().endsWith("failures:\n  .ci/sweep 7 machines:etcd/refusals\n"), swept::output);
   }
 
-  @Test
-  void aFailedBuildFailsEvenIfItsTestsPassed() throws Exception {
-    maven(1, "PassingTest");
-    assertEquals(new Result(1, """
-        FAILED  servers:etcd: the build failed or skipped a test; see Maven's output. To repeat it:
-                  .ci/sweep 7 servers:etcd
-        """), sweep("servers:etcd"));
-  }
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', value = {"true; 8", "echo >> upg; 7", "echo > new; 7", "echo >> upg && " + COMMIT + "; 7",
+      ".ci/sweep > /dev/null; 7"})
+  void anotherSeedAChangeOrTheEndOfTheSweepStartsItAgain(String change, String seed) throws Exception {
+    interrupt("TERM", "7");
+    shell(change);
+    Files.delete(folder.resolve("target/started"));
 
-  @Test
-  void aPartWithoutTestsFailsEvenAfterOneThatPassed() throws Exception {
-    maven(0, "PassingTest");
-    assertEquals(0, sweep("long").code());
-    maven(0);
-    assertEquals(new Result(1, "FAILED  properties:FaultsTest: it contains no test\n"), sweep("properties:FaultsTest"));
-  }
+    project.run(".ci/sweep", seed);
 
-  @Test
-  void aFailedScenarioIsRepeatedByItsName() throws Exception {
-    project.run("sh", "-c",
-        "for file in .ci/setup tests/machines/scenario; do echo \"$0\" > $file; chmod +x $file; done",
-        "#!/bin/sh\n[ \"$1\" != redis/crash-loop ]");
-    assertEquals(new Result(1, """
-        FAILED  machines: 1 failed, 2 passed. To repeat the failures:
-                  .ci/sweep 7 machines:redis/crash-loop
-        passed  machines:etcd: 1 scenarios
-        """), sweep("machines", "machines:etcd"));
+    assertEquals(List.of("etcd/refusals", "redis/crash-loop", "redis/refusals"), started());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"7 long lnog", "7 long:", "7 long:FaultTest", "7 long:*", "7 servers:pegasus",
-      "7 servers:etc", "7 machines:redi", "7 machines:redis/cluster",
-      "7 servers:etcd,", "7 servers:etcd,,redis", "7 servers:etcd,pegasus", "--changed HEAD long", "--changed --list",
-      "long --changed", "7 rehearsals:etcd/missing.upg", "long 7", "007", "-7", "99999999999999999999"})
+      "7 servers:etc", "7 machines:redis/cluster", "7 servers:etcd,", "7 servers:etcd,,redis", "7 servers:etcd,pegasus",
+      "--changed HEAD long", "--changed --list", "long --changed", "--all long", "7 rehearsals:etcd/missing.upg",
+      "long 7", "007", "-7", "99999999999999999999"})
   void aMistypedArgumentIsRefusedBeforeAnythingRuns(String arguments) throws Exception {
-    maven(0, "PassingTest");
     var refused = project.run((".ci/sweep " + arguments).split(" ", -1));
     assertEquals(2, refused.code(), refused.output());
     assertTrue(refused.output().contains("usage: .ci/sweep"), refused.output());
-    assertFalse(Files.exists(folder.resolve("builds")));
+    assertFalse(Files.exists(folder.resolve("target")));
   }
 
-  @Test
-  void aSkippedTestIsListedAndFailsCi() throws Exception {
-    maven(0, "AllSkipTest", "SkippingTest");
-    project.run("bin/mvn");
-    var listed = """
-        Skipped tests:
-          AllSkipTest.*: an assumption failed before its first test
-          SkippingTest.needsATool: "tool" isn't installed
-        """;
-    assertEquals(new Result(0, listed), project.run(".ci/skipped"));
-    assertEquals(1, project.run("env", "CI=true", ".ci/skipped").code());
-  }
+  /** The first scenario fails. The second starts a server that leaves its session and ignores SIGTERM, and is interrupted once. */
+  private void interrupt(String signal, String seed) throws Exception {
+    project.script("bin/server", "trap '' INT TERM HUP; echo > target/serving; while sleep 1; do :; done");
+    project.script("tests/machines/scenario", """
+        echo "$1" >> target/started
+        [ "$1" != etcd/refusals ] || exit 1
+        [ -e target/serving ] || { setsid --fork env -i "$PWD/bin/server"; sleep 1000; }""");
+    var sweep = project.start("env", "--default-signal", ".ci/sweep", seed);
+    while (!Files.exists(folder.resolve("target/serving"))) {
+      assertFalse(sweep.waitFor(50, TimeUnit.MILLISECONDS));
+    }
+    assertEquals(2, project.run(".ci/sweep", "long").code(), "a second sweep would rebuild the classes under the first");
+    var processes = sweep.descendants().toList();
+    assertTrue(processes.stream().anyMatch(process -> process.info().commandLine().orElse("").endsWith("bin/server")));
 
-  @Test
-  void everyNamedTestMustHaveRun() throws Exception {
-    maven(0, "PassingTest", "RehearsalsTest");
-    project.run("bin/mvn");
-    assertEquals(new Result(0, ""), project.run(".ci/skipped", "PassingTest,RehearsalsTest#models"));
-    for (var name : List.of("assingTest", "RehearsalsTest#model")) {
-      assertEquals(new Result(1, "No test named " + name + " has run.\n"),
-          project.run(".ci/skipped", "PassingTest," + name));
+    shell("kill -s " + signal + " " + sweep.pid());
+
+    sweep.waitFor();
+    for (var process : processes) {
+      // A zombie has no command, and nothing may reap it on this machine.
+      while (process.isAlive() && process.info().command().isPresent()) {
+        assertEquals("KILL", signal, "the sweep has exited before its processes");
+        Thread.onSpinWait();
+      }
     }
   }
 
-  /** Returns only the summary. */
-  private Result sweep(String... parts) throws Exception {
-    var swept = project.run((".ci/sweep 7 " + String.join(" ", parts)).split(" ", -1));
-    return new Result(swept.code(), swept.output().replaceFirst("(?s).*Sweep with seed 7:\n", ""));
+  private Result shell(String command) throws Exception {
+    return project.run("env", "GIT_CONFIG_GLOBAL=/dev/null", "sh", "-c", command);
   }
 
-  /** A shell writes the script, for the same reason as in {@link ProjectCopy#copy}. */
-  private void maven(int status, String... classes) throws Exception {
-    var script = new StringBuilder("#!/bin/sh\necho \"$@\" >> builds\nmkdir -p tests/target/surefire-reports\n");
-    for (var name : classes) {
-      script.append("cp '%s' tests/target/surefire-reports/TEST-dev.upg.%s.xml\n"
-          .formatted(Programs.RESOURCES.resolve("ci/" + name + ".xml"), name));
-    }
-    project.run("sh", "-c", "mkdir -p bin && printf '%s' \"$0\" > bin/mvn && chmod +x bin/mvn",
-        script + "exit " + status);
+  private List<String> started() throws Exception {
+    var file = folder.resolve("target/started");
+    return Files.exists(file) ? Files.readAllLines(file) : List.of();
   }
 }
