@@ -114,6 +114,21 @@
               </arguments>
             </configuration>
           </execution>
+          <!-- What the library's functions do, so that lint needn't analyze their bodies at each start. -->
+          <execution>
+            <id>library-facts</id>
+            <phase>process-classes</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument><argument>-XX:+UseSerialGC</argument><argument>-Xss16m</argument>
+                <argument>-classpath</argument><classpath/>
+                <argument>dev.upg.lint.LibraryFactsWriter</argument>
+                <argument>${project.build.outputDirectory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
           <!-- The tests talk to a real OpenSSH server: installs one where that can be done. -->
           <execution>
             <id>setup</id>

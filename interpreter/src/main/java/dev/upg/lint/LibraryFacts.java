@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * What the functions of the library do, as far as rules ask, written down so that their bodies needn't be followed for each playbook.
  * It counts only as long as the text of the module and of those it uses is the one that it was written from.
- * {@code LibraryFactsTest} writes it. Thread-safe.
+ * {@link LibraryFactsWriter} writes it in the build. Thread-safe.
  *
  * <pre>
  * module NAME SUM           the sum of the texts; an interface has an entry for each module that implements it
@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class LibraryFacts implements Functions.Known {
+  public static final String RESOURCE = "/lint/library.txt";
   private static final String MODULE = "module ";
   private static final ModuleCache<LibraryFacts, Optional<Map<String, String>>> FITTING = new ModuleCache<>();
 

@@ -66,7 +66,7 @@ public final class Linting {
     this.profile = profile;
     this.inventories = Map.copyOf(inventories);
     this.groups = groups;
-    this.linter = new Linter(Rules.ALL, today, LibraryFacts.read(Resources.text("/lint/library.txt")));
+    this.linter = new Linter(Rules.ALL, today, LibraryFacts.read(Resources.text(LibraryFacts.RESOURCE)));
   }
 
   /** What there is to tell of each file, in the order given; several are looked at at once. */

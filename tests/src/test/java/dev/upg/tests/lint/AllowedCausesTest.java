@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.language.compile.Compilation;
 import dev.upg.lint.LibraryFacts;
+import dev.upg.lint.LibraryFactsWriter;
 import dev.upg.lint.Linter;
 import dev.upg.lint.Profile;
 import dev.upg.lint.rule.Rules;

@@ -4,10 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.upg.Golden;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.compile.Compilation;
-import dev.upg.language.library.Library;
+import dev.upg.language.source.Resources;
 import dev.upg.lint.Finding;
 import dev.upg.lint.LibraryFacts;
 import dev.upg.lint.Linter;
@@ -16,23 +15,16 @@ import dev.upg.lint.rule.Rules;
 import dev.upg.tests.check.Programs;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is written down of the library's functions is what following their bodies gives. */
+/** Lint uses the facts that the build has generated about the library. */
 final class LibraryFactsTest {
-  private static final Path FACTS = Programs.ROOT.resolve("interpreter/src/main/resources/lint/library.txt");
-
-  @Test
-  void theyAreWhatTheSourcesSay() {
-    var library = Library.standard();
-    Golden.compare(FACTS, LibraryFactsWriter.write(library.libraryModules().stream().map(library::load).toList()));
-  }
+  private static final String FACTS = Resources.text(LibraryFacts.RESOURCE);
 
   @Test
   void theyCountForTheirTextOnly() {
-    var lies = Golden.read(FACTS).replaceAll("(?m)^(?!module )(\\w+).*$", "$1 disrupts disrupts-within");
+    var lies = FACTS.replaceAll("(?m)^(?!module )(\\w+).*$", "$1 disrupts disrupts-within");
     assertFalse(found(lies).isEmpty());
     assertEquals(List.of(), found(lies.replaceAll("(?m)^(module \\w+) \\w+$", "$1 0")));
   }
@@ -40,7 +32,7 @@ final class LibraryFactsTest {
   /** Hundreds may be looked at in one process. */
   @Test
   void whatWasLookedAtIsNotKept() throws InterruptedException {
-    var linter = new Linter(Rules.ALL, Linted.TODAY, LibraryFacts.read(Golden.read(FACTS)));
+    var linter = new Linter(Rules.ALL, Linted.TODAY, LibraryFacts.read(FACTS));
     var module = lookAt(linter);
     for (int i = 0; i < 50 && module.get() != null; i++) {
       System.gc();

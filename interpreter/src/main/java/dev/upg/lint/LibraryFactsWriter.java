@@ -1,24 +1,35 @@
-package dev.upg.tests.lint;
+package dev.upg.lint;
 
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.library.Library;
 import dev.upg.language.meaning.Gate;
-import dev.upg.lint.LibraryFacts;
 import dev.upg.lint.flow.Functions;
 import dev.upg.lint.flow.Summary;
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Generates the text that {@link LibraryFacts} reads. */
-final class LibraryFactsWriter {
+/** Generates the text that {@link LibraryFacts} reads. The build runs it. */
+public final class LibraryFactsWriter {
   private LibraryFactsWriter() {}
 
+  /** Writes the facts into the directory of the compiled classes, which is the only argument. */
+  public static void main(String[] arguments) throws IOException {
+    var library = Library.standard();
+    var target = Path.of(arguments[0], LibraryFacts.RESOURCE);
+    Files.createDirectories(target.getParent());
+    Files.writeString(target, write(library.libraryModules().stream().map(library::load).toList()));
+  }
+
   /** The facts of these modules in their order, found by following the bodies of their functions. */
-  static String write(Collection<CheckedModule> modules) {
+  public static String write(Collection<CheckedModule> modules) {
     var functions = new Functions(LibraryFacts.NONE);
     var text = new StringBuilder();
     for (var module : modules.stream().flatMap(one -> Stream.concat(Stream.of(one), one.implemented().stream()))
