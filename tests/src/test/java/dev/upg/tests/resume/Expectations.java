@@ -166,8 +166,7 @@ final class Expectations {
     var other = firstChange(it.otherwise(), at);
     // A repeat gets fresh values in its own function.
     if (taken.isPresent() && other.isPresent() && !repeats.startedOver(taken.get(), other.get())
-        && !(at.around().stream().anyMatch(around -> around.statement().kind() == Statement.Kind.CALL)
-            && repeats.wasAgreed(taken.get(), other.get()))) {
+        && inFunction(at).noneMatch(change -> repeats.wasAgreed(change, taken.get(), other.get()))) {
       throw new Violation("same requests: both branches ran", taken.get().text() + " and " + other.get().text());
     }
     var gaps = new ArrayList<Optional<String>>();
@@ -185,6 +184,14 @@ final class Expectations {
       return inside;
     }
     return gaps.get(0).isEmpty() ? gaps.get(0) : gaps.get(1);
+  }
+
+  /** The changes of the calls that the walk is in. */
+  private Stream<Request> inFunction(Context at) {
+    return at.around.stream().filter(around -> around.statement.kind() == Kind.CALL).flatMap(call -> {
+      var items = call.key.substring(("s" + call.statement.id()).length());
+      return within(call.statement.body(), new Context(items, at.names, at.around, at.times));
+    });
   }
 
   private Optional<String> nodes(Statement it, Context at, Optional<String> before) {

@@ -158,8 +158,8 @@ final class Oracle {
           ? "kv /srv " + request.key()
           : hasSecret ? Cluster.PASSWORD : "");
       // Work that starts over reads the file that it has cleared.
-      case "write" -> value.equals(Node.originalFile(request.node(), hasSecret)) || (value.equals(Node.CLEARED)
-          && (!Repeats.of(log).answers().isEmpty() || requests.stream().anyMatch(Request::isRollback)));
+      case "write" -> value.equals(Node.originalFile(request.node(), hasSecret))
+          || (value.equals(Node.CLEARED) && Repeats.of(log).mayHaveReadAgain(request));
       case "upload" -> log.first(Topic.COMMAND, "--accept-changes").isPresent() || requests.stream()
           .noneMatch(other -> other.verb().equals("upload") && other.isApplied() && !other.value().equals(value));
       default -> true;
@@ -211,12 +211,18 @@ final class Oracle {
     }
   }
 
+  /** {@code --limit} may not cut the inner loop (UPG6013). */
+  private static boolean hasLoopInTurn(Statement loop) {
+    return loop.kind() == Statement.Kind.NODES
+        && loop.body().stream().flatMap(Statement::all).anyMatch(one -> one.kind() == Statement.Kind.NODES);
+  }
+
   /** Some disasters must not show in the result. */
   private void checkFirstRun(Exit exit, List<Request> requests) {
     var struck = log.notes(Topic.DISASTER).stream().map(note -> Disaster.Kind.valueOf(note.text()))
         .collect(Collectors.toSet());
     boolean mayRefuse = !scenario.story().limit().isEmpty()
-        && scenario.playbook().all().anyMatch(Statement::isOverRecords);
+        && scenario.playbook().all().anyMatch(one -> one.isOverRecords() || hasLoopInTurn(one));
     if (Set.of(Disaster.Kind.SUSPENSION).containsAll(struck) && !(mayRefuse && exit.status() == Status.REFUSED)) {
       requests.stream().filter(Request::isRollback).findFirst().ifPresent(request -> {
         throw new Violation("same requests: a healthy node was rolled back", request.text());

@@ -2,17 +2,14 @@ package dev.upg.tests.resume;
 
 import dev.upg.tests.resume.Event.Request;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Knows when upg may send a change again, or decide something again. */
-record Repeats(List<Request> rollbacks, List<Event.Note> answers, Log log) {
+record Repeats(List<Request> rollbacks, List<Event.Note> reruns, Log log) {
   static Repeats of(Log log) {
     return new Repeats(log.requests().stream().filter(Request::isRollback).toList(),
-        Stream
-            .concat(log.notes(Event.Topic.YES).stream(),
-                log.notes(Event.Topic.COMMAND).stream().filter(line -> line.text().contains("rerun")))
-            .toList(),
-        log);
+        log.notes(Event.Topic.COMMAND).stream().filter(line -> line.text().contains("rerun")).toList(), log);
   }
 
   /** How often the change ran at most without a rollback or a yes in between. */
@@ -22,8 +19,8 @@ record Repeats(List<Request> rollbacks, List<Event.Note> answers, Log log) {
     for (int i = 1; i < applied.size(); i++) {
       var first = applied.get(i - 1);
       var again = applied.get(i);
-      // A yes also repeats the later changes on that node, so it isn't matched with one command.
-      boolean isExcused = startedOver(first, again) || wasAgreed(first, again) || wasBesideRollback(first, again);
+      boolean isExcused = startedOver(first, again) || wasAgreed(first, first, again)
+          || wasBesideRollback(first, again);
       count = isExcused ? 1 : count + 1;
       most = Math.max(most, count);
     }
@@ -42,13 +39,35 @@ record Repeats(List<Request> rollbacks, List<Event.Note> answers, Log log) {
             && earlier.items().contains(first.items().getFirst())));
   }
 
-  boolean wasAgreed(Request one, Request other) {
-    return answers.stream().anyMatch(yes -> isBetween(yes, one, other));
+  /** Whether the operator agreed, between the two, to repeat this change. */
+  boolean wasAgreed(Request change, Request one, Request other) {
+    return log.notes(Event.Topic.YES).stream()
+        .anyMatch(yes -> isBetween(yes, one, other) && isAbout(yes.text(), change, change.verb()));
+  }
+
+  /** Whether the value of this {@code write} may have been read a second time. */
+  boolean mayHaveReadAgain(Request write) {
+    return !reruns.isEmpty() || !rollbacks.isEmpty()
+        || log.notes(Event.Topic.YES).stream().anyMatch(yes -> isAbout(yes.text(), write, "take"));
+  }
+
+  /** A question names one command on its node, or a replaced machine, whose work starts over. */
+  private static boolean isAbout(String question, Request change, String verb) {
+    if (question.endsWith("Start its work over?")) {
+      return Stream.concat(Stream.of(change.node()), change.items().stream())
+          .anyMatch(node -> question.startsWith("`" + node + "`"));
+    }
+    // An upload is shown without its destination, and a command after its input.
+    var title = verb.equals("upload")
+        ? "send archive"
+        : "(\\S+ \\| )?(nice )?kv " + verb + " " + change.key();
+    return Pattern.compile("^(Can't tell whether this ran on )?" + change.node() + ": " + title + " ")
+        .matcher(question).find();
   }
 
   /** Whether a rollback or {@code --edited rerun} between the two may have made the work start over. One in another node's turn doesn't. */
   boolean startedOver(Request one, Request other) {
-    return answers.stream().anyMatch(yes -> yes.topic() == Event.Topic.COMMAND && isBetween(yes, one, other))
+    return reruns.stream().anyMatch(rerun -> isBetween(rerun, one, other))
         || rollbacks.stream().anyMatch(rollback -> (isBetween(rollback, one, other)
             || (one.verb().equals("insert") && failsBetween(rollback, one, other)))
             && (rollback.items().isEmpty() || one.items().isEmpty() || rollback.node().equals(one.node())
