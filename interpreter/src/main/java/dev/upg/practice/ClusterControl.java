@@ -47,6 +47,11 @@ public interface ClusterControl {
 
   PracticeState state() throws IOException;
 
+  /** The server's processes, by the ports that they listen on now. Empty for a model or a simulation. */
+  default Map<Integer, ProcessHandle> processes(String server) {
+    return Map.of();
+  }
+
   /** How many nodes may be down at once, if the cluster's description sets a limit. */
   default OptionalInt maxDown() {
     return OptionalInt.empty();

@@ -49,6 +49,10 @@ public final class HostProcesses {
         .filter(stat -> !stat.hasTerminal && !isOurs(stat)));
   }
 
+  static List<ProcessHandle> runningIn(Path directory) {
+    return pids().filter(pid -> runsIn(pid, directory)).flatMap(pid -> ProcessHandle.of(pid).stream()).toList();
+  }
+
   /** Kills processes and the sessions that they lead. A job has a session of its own, and survives. */
   static void killSessions(List<ProcessHandle> leaders) {
     if (leaders.isEmpty()) {

@@ -70,34 +70,35 @@ public record Inspection(ClusterControl cluster, Baseline baseline, Monitor moni
     boolean exact = cluster.features().contains(Feature.SIMULATION);
     for (var server : state.servers()) {
       var name = server.name();
-      int before = baseline.before().server(name).starts();
-      long found = exact ? server.starts() - before : monitor.stops().getOrDefault(name, 0);
-      // A check can miss a quick restart, so one is always allowed.
-      long expected = exact
-          ? baseline.after().server(name).starts() - before
-          : Math.max(1, outages(baseline.takedowns(), name).size() + (real ? missedOutages(name) : 0));
-      if (found > expected || exact && finished && found < expected) {
-        add(Invariant.CHANGED_ONCE, name + " was restarted " + times(found) + ", expected " + times(expected),
+      var count = exact ? starts(server) : real ? restarts(name) : outages(name);
+      // A check can miss a quick restart, and which real server is restarted may depend on the leader.
+      long expected = exact ? count.usual : Math.max(1, count.usual);
+      if (count.found > expected || exact && finished && count.found < expected) {
+        add(Invariant.CHANGED_ONCE, name + " was restarted " + times(count.found) + ", expected " + times(expected),
             monitor.lastChange(name));
       }
     }
   }
 
-  /**
-   * The outages that only timing can have hidden from the undisturbed run, one for each change that it ran too. A hand-over can be over before a
-   * check sees it. A known stop can't, but it is hidden if the server still seems down from a hand-over.
-   */
-  private long missedOutages(String server) {
-    var usual = outages(baseline.takedowns(), server);
-    boolean onlyStops = usual.stream().allMatch(change -> change.meaning().takesDown());
-    var unseen = baseline.changes().stream().map(change -> change.intent().key().route())
-        .filter(route -> usual.stream().noneMatch(change -> change.key().route().equals(route))).toList();
-    return outages(monitor.takedowns(), server).stream().filter(change -> !onlyStops || !change.meaning().takesDown())
-        .map(change -> change.key().route()).distinct().filter(unseen::contains).count();
+  /** Of this trial, and of the undisturbed run. */
+  private record Count(long found, long usual) {}
+
+  private Count starts(PracticeState.Server server) {
+    int before = baseline.before().server(server.name()).starts();
+    return new Count(server.starts() - before, baseline.after().server(server.name()).starts() - before);
   }
 
-  private static List<Entry.Intent> outages(List<Takedown> takedowns, String server) {
-    return takedowns.stream().filter(takedown -> takedown.node().equals(server)).map(Takedown::by).toList();
+  /** A failed check proves no restart of a real server: a hand-over can cause one too. */
+  private Count restarts(String server) {
+    return baseline.knowsProcessOf(server)
+        ? new Count(monitor.restarts().counts().getOrDefault(server, 0), baseline.restarts().get(server))
+        : new Count(Takedown.knownStops(monitor.takedowns(), server),
+            Takedown.knownStops(baseline.takedowns(), server));
+  }
+
+  private Count outages(String server) {
+    return new Count(monitor.stops().getOrDefault(server, 0),
+        baseline.takedowns().stream().filter(takedown -> takedown.node().equals(server)).count());
   }
 
   private static String times(long count) {

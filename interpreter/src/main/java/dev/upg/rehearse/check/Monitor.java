@@ -58,6 +58,7 @@ public final class Monitor {
   private final Set<String> external = new HashSet<>();
   private final Map<Place, String> harmful = new HashMap<>();
   private final Outages outages;
+  private final Restarts restarts;
   private final boolean checksAll;
   private boolean disturbed;
   /** Whether a server that was down may be healthy by now. Checking one that is down can take long. */
@@ -73,6 +74,7 @@ public final class Monitor {
     this.nodes = cluster.nodes();
     before.servers().forEach(server -> servers.put(server.name(), server));
     this.checksAll = checksAll && !simulated;
+    this.restarts = new Restarts(cluster);
     this.outages = new Outages(nodes, bound.groups());
     outages.record(outOfService(), Optional.empty());
   }
@@ -121,6 +123,7 @@ public final class Monitor {
     boolean stopped = lastChange.containsKey(subject) && lastChange.get(subject).meaning().takesDown();
     observe(node -> down.contains(node) ? stale || !node.equals(subject) : stopped && node.equals(subject));
     stale = false;
+    restarts.observe();
     if (down().contains(subject) && !isCleanup(intent)
         && intent.key().itemName().isPresent()
         && !takedowns.isEmpty() && takedowns.getLast().others().contains(subject)) {
@@ -250,6 +253,10 @@ public final class Monitor {
 
   public synchronized List<Takedown> takedowns() {
     return List.copyOf(takedowns);
+  }
+
+  public Restarts restarts() {
+    return restarts;
   }
 
   /** How often the playbook stopped or restarted each server. */

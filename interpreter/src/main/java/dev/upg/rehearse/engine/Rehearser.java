@@ -3,6 +3,7 @@ package dev.upg.rehearse.engine;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Span;
+import dev.upg.language.diagnostic.Names;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.ClusterControl.Feature;
 import dev.upg.practice.PracticeException;
@@ -108,7 +109,7 @@ public final class Rehearser implements Stoppable {
       return new Plan(stage.cluster.description(), result, trial.baseline(), catalog.disasters(),
           passed ? catalog.statements() : List.of(),
           passed ? catalog.select(request.selection()) : List.of(),
-          passed ? unsupported(stage.control, trial.baseline()) : List.of(), wall.since(start));
+          passed ? unsupported(stage, trial.baseline()) : List.of(), wall.since(start));
     }
   }
 
@@ -202,7 +203,8 @@ public final class Rehearser implements Stoppable {
     }
   }
 
-  private static List<String> unsupported(ClusterControl cluster, Baseline baseline) {
+  private static List<String> unsupported(Stage stage, Baseline baseline) {
+    var cluster = stage.control;
     var lines = new ArrayList<String>();
     var features = cluster.features();
     if (!features.contains(Feature.SETTINGS)) {
@@ -213,6 +215,11 @@ public final class Rehearser implements Stoppable {
     }
     if (!features.contains(Feature.CRASHES)) {
       lines.add("Crashes and reboots were not tried: they need Linux, and a model needs a `stop` script.");
+    }
+    var unknown = cluster.nodes().keySet().stream().filter(server -> !baseline.knowsProcessOf(server)).toList();
+    if (!stage.isModel && !features.contains(Feature.SIMULATION) && !unknown.isEmpty()) {
+      lines.add("Only known stop and restart commands counted as restarts of " + Names.of(unknown)
+          + ": no server process was found that runs in the host's directory and listens on a TCP port.");
     }
     if (baseline.restarted().isEmpty()) {
       lines.add(

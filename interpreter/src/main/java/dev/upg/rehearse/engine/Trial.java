@@ -117,9 +117,10 @@ final class Trial implements AutoCloseable {
   TrialResult run(Path keepIn) throws IOException, InterruptedException {
     var exit = operate();
     var state = cluster.state();
+    monitor.restarts().observe();
     if (baseline.isEmpty()) {
       baseline = Optional.of(new Baseline(before, state, upg.entries(), injector.trace().points(), monitor.takedowns(),
-          monitor.stops().keySet(),
+          monitor.stops().keySet(), monitor.restarts().counts(),
           cluster.maxDown().orElseGet(monitor::intendedDown), Map.copyOf(polls), Inspection.files(cluster),
           injector.trace().changes()));
     }

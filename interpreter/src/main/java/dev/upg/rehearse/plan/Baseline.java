@@ -10,11 +10,18 @@ import java.util.Set;
  * What the undisturbed run did.
  *
  * @param restarted the servers that it stopped or restarted
+ * @param restarts how often each server's process was replaced, for those that had one on a port
  * @param maxDown how many nodes of a group the playbook may have down at once
  * @param polls the most checks that a wait needed, by its condition
  * @param files the names in each host's home directory at the end
  */
 public record Baseline(PracticeState before, PracticeState after, List<Entry> entries, List<Point> points,
     List<Takedown> takedowns,
-    Set<String> restarted, int maxDown, Map<String, Integer> polls, Map<String, Set<String>> files,
-    List<Trace.Change> changes) {}
+    Set<String> restarted, Map<String, Integer> restarts, int maxDown, Map<String, Integer> polls,
+    Map<String, Set<String>> files,
+    List<Trace.Change> changes) {
+  /** Whether processes show the server's restarts. One that has outlived the server's stop is another program, such as a proxy. */
+  public boolean knowsProcessOf(String server) {
+    return restarts.containsKey(server) && (restarts.get(server) > 0 || Takedown.knownStops(takedowns, server) == 0);
+  }
+}

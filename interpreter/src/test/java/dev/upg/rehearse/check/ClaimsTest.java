@@ -67,6 +67,7 @@ final class ClaimsTest {
 
   private static List<String> check(RunEvent.RunEnded summary, int starts, Entry.Intent... made) {
     var baseline = new Baseline(state(1), state(2), List.of(RESTART, COPY, SET), List.of(), List.of(), Set.of("kv-1"),
+        Map.of(),
         1,
         Map.of(), Map.of(), List.of());
     return new Claims(Map.of("kv-1", "kv-1"), baseline, state(starts), List.of(ENTERED), List.of(made), List.of(made),

@@ -4,6 +4,7 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.DirectHost;
 import dev.upg.practice.HostProcesses;
+import dev.upg.practice.Listeners;
 import dev.upg.practice.PracticeFault;
 import dev.upg.practice.PracticeState;
 import dev.upg.transport.host.Command;
@@ -106,6 +107,11 @@ final class FolderControl implements ClusterControl {
   public PracticeState.Server server(String name) throws IOException {
     var result = script(name, "check");
     return new PracticeState.Server(name, result.succeeded() ? result.lastLine() : "", result.succeeded(), 1);
+  }
+
+  @Override
+  public Map<Integer, ProcessHandle> processes(String server) {
+    return folder.isModel() ? Map.of() : Listeners.in(cluster.host(server).home());
   }
 
   private Workspace.Result script(String host, String name) throws IOException {
