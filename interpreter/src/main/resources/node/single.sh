@@ -21,8 +21,8 @@ fi
   trap 'echo quit' EXIT
   upg_start "$@"
   trap - EXIT
-  kill $upg_ticker
-  echo over "$upg_code"
+  # Without a reader the ticker has exited, perhaps hours ago, and its process id may be another's.
+  echo over "$upg_code" && kill $upg_ticker
 } | {
   exec 5>&2 2>/dev/null
   trap upg_hang_up EXIT

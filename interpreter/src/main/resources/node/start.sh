@@ -37,6 +37,7 @@ upg_create() {
 
 # Enters the directory. With noclobber, only one of several attempts to start the same job can create `user`.
 upg_claim() {
+  ! [ -L "$upg_dir" ] || upg_refuse "$upg_dir is a link" || return
   if cd "$upg_dir" && ! [ -e pid ]; then
     set -C
     true >user && set +C && return
@@ -45,6 +46,16 @@ upg_claim() {
   fi
   echo say exists
   return 1
+}
+
+# The job would write through a link that has the name of one of its files. A shell with noglob leaves the pattern.
+upg_check_unused() {
+  for upg_file in *; do
+    case $upg_file in
+      user|pid|"*") ;;
+      *) upg_refuse "$upg_dir already has $upg_file"; return ;;
+    esac
+  done
 }
 
 # Opens the command's input as descriptor 6. The arguments are one of:
@@ -82,7 +93,7 @@ upg_keep() {
 }
 
 upg_prepare_and_run() {
-  upg_create && upg_claim || return 255
+  upg_create && upg_claim && upg_check_unused || return 255
   echo "$2" >user && [ -s user ] && true >out && true >err && printf %16384s "" >room ||
     upg_abandon "cannot write to $upg_dir" || return 255
   upg_open_input "$3" "$4" || return 255

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.transport.host.Command;
 import dev.upg.transport.host.NodeScript;
 import dev.upg.transport.host.SudoLogin;
 import java.io.IOException;
@@ -33,13 +34,18 @@ final class NodeHarmTest {
   }
 
   private int run(NodeScript script, String... arguments) throws Exception {
-    var command = new ProcessBuilder("sh", "-c", script.with(List.of(arguments))).directory(home.toFile())
+    var process = start(script.with(List.of(arguments)));
+    process.getInputStream().readAllBytes();
+    return process.waitFor();
+  }
+
+  private Process start(String script) throws IOException {
+    var command = new ProcessBuilder("sh", "-c", script).directory(home.toFile())
         .redirectInput(file("input", "new\n").toFile()).redirectErrorStream(true);
     command.environment().put("HOME", home.toString());
     command.environment().put("UPG_LOCK_DIR", home.toString());
-    var process = command.start();
-    process.getInputStream().readAllBytes();
-    return process.waitFor();
+    command.environment().put("upg_k", NodeScript.KEEPER.text());
+    return command.start();
   }
 
   /** The job's `pid` names a server, as it may after a reboot. Ctrl-C comes while upg reads the job's output. */
@@ -76,6 +82,51 @@ final class NodeHarmTest {
     var other = file(".upg/jobs/other/code", "0 end\n");
     assertNotEquals(0, run(NodeScript.FORGET, id.replace("HOME", home.toString())));
     assertTrue(Files.exists(other));
+  }
+
+  /** {@code .} is the job's directory itself. */
+  @ParameterizedTest
+  @ValueSource(strings = {".", "user", "out", "err", "room", "in", "more", "start", "pid", "code"})
+  void aJobWritesThroughNoLink(String name) throws Exception {
+    var data = file("data/out", "rows");
+    var link = home.resolve(".upg/jobs/one").resolve(name).normalize();
+    Files.createDirectories(link.getParent());
+    Files.createSymbolicLink(link, name.equals(".") ? data.getParent() : data);
+    assertEquals(255, run(NodeScript.SINGLE, "one", "-", "whole", "4", "restore", "touch ran"));
+    assertEquals("rows", Files.readString(data));
+    assertEquals(List.of("out"), List.of(data.getParent().toFile().list()));
+    assertFalse(Files.exists(home.resolve("ran")));
+  }
+
+  @Test
+  void aJobThatHasRunIsNotOverwritten() throws Exception {
+    assertEquals(0, run(NodeScript.SINGLE, "one", "-", "none", "0", "echo first"));
+    assertEquals(255, run(NodeScript.SINGLE, "one", "-", "none", "0", "echo second"));
+    assertEquals("first\n", Files.readString(home.resolve(".upg/jobs/one/out")));
+  }
+
+  @Test
+  void noJobStartsWithoutAHomeOrAnId() throws Exception {
+    var process = start("HOME=;" + NodeScript.SINGLE.with(List.of("one", "-", "none", "0", "touch ran")));
+    assertTrue(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains("HOME is not set"));
+    assertEquals(255, process.waitFor());
+    assertThrows(IllegalArgumentException.class, () -> Command.of("true", Duration.ofMinutes(1)).asJob(""));
+  }
+
+  /** The connection is lost, and the job outlasts the ticker. `kill` spares the outer shell, so that the test can wait for it. */
+  @Test
+  void aLostConnectionSignalsNoProcessThatHasExited() throws Exception {
+    file("job", """
+        until [ -s ticker ]; do sleep 0.05; done
+        while kill -0 "$(cat ticker)"; do echo output; sleep 0.05; done""");
+    var process = start("""
+        wait() { read -r own rest < /proc/self/stat; echo $own > "$HOME/ticker"; command wait "$@"; }
+        kill() { [ "$1" = $$ ] || command kill "$@" || echo "$*" >> "$HOME/missed"; }
+        """ + NodeScript.SINGLE.with(List.of("one", "-", "none", "0", "sh job")));
+    process.getInputStream().close();
+    process.waitFor();
+    assertEquals("0 end\n", Files.readString(home.resolve(".upg/jobs/one/code")));
+    assertFalse(Files.exists(home.resolve("missed")));
   }
 
   @Test

@@ -167,4 +167,19 @@ class KafkaHealthTest {
     assertEquals("", kafka.run("cluster.return_leadership(n4)"));
     assertEquals("5000\n5000\n2001\n", Files.readString(home.resolve("batches")));
   }
+
+  @Test
+  void anElectionRemovesOnlyItsOwnDirectory() throws IOException {
+    var data = kafka.file("data/batch-0", "rows");
+    kafka.tool("topics",
+        "[ -f elected ] || echo '\tTopic: events\tPartition: 0\tLeader: 44\tReplicas: 4,44\tIsr: 4,44'; cat topics.out");
+    kafka.tool("leader-election", "dirname \"$6\" > elected; ln -s \"$PWD/data\" \"$(cat elected)/link\"");
+    kafka.profile("mktemp() { echo \"$PWD/data\"; echo 'mktemp: no space' >&2; return 1; }");
+    assertContains("mktemp: no space", kafka.run("cluster.return_leadership(n4)"));
+    kafka.profile("export TMPDIR=$PWD/data");
+    assertEquals("", kafka.run("cluster.return_leadership(n4)"));
+    assertEquals(data.getParent(), Path.of(Files.readString(home.resolve("elected")).strip()).getParent());
+    assertEquals("batch-0", String.join(" ", data.getParent().toFile().list()));
+    assertEquals("rows", Files.readString(data));
+  }
 }
