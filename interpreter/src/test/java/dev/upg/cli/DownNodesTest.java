@@ -16,6 +16,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A hand-written rollback takes no second server down. */
 final class DownNodesTest {
+  private static final String INSTALLED = """
+      probe installed(node: Server) -> bool { return (probe node in node.home "ls put").lines == ["put"] }
+      """;
+  private static final String SPARE = "## @interlock\naction spare(node: Server) { say node.name }\n";
   @TempDir
   Path root;
   private FileServers servers;
@@ -41,7 +45,9 @@ final class DownNodesTest {
       "foreach node in app batch 100% { TURN }", "foreach node in app parallel 3 group by node.zone { TURN }",
       "foreach zone in app.group_by(one -> one.zone).values() { foreach node in zone { TURN } }",
       "record Job { on: Server }\nforeach job in app.map(one -> Job(one)) { let node = job.on; TURN }",
-      "foreach node in app { remote node \"true\" }\nforeach node in app { TURN }",
+      "## @disrupts\naction swap(node: Server) { put(node) }\nforeach node in app { remote node \"true\" }\n"
+          + "foreach node in app { swap(node); wait until running(node) == version timeout 1s }",
+      "foreach node in app { put(node); require running(node) == version }",
       "put(app[1]); wait until running(app[1]) == version timeout 1s; put(app[0])"})
   void theNodeThatIsDownGoesFirstAndAlone(String rollback) throws IOException {
     failAt("a2", rollback);
@@ -100,10 +106,39 @@ final class DownNodesTest {
     assertEquals("a2=1.0 a1=1.0", servers.changes());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"foreach node in app { put(node) }",
+      "foreach node in app { put(node) }\nforeach node in app { wait until running(node) == version timeout 1s }",
+      INSTALLED + "foreach node in app { put(node); require installed(node) }",
+      INSTALLED + "## @starts\naction start(node: Server) { put(node) }\n"
+          + "foreach node in app { remote node \"true\"; wait until installed(node) timeout 1s; start(node) }"})
+  void noServerFollowsANodeThatNoCheckHasFoundUp(String rollback) throws IOException {
+    failAt("a2", rollback);
+    assertEnds(session.run("rollback", "--yes"), 2, "`a1` was not changed: a2 may still be down", "`wait until`",
+        "`upg rollback --limit a2`", "`@interlock`");
+    assertEquals("", servers.changes());
+    servers.write("a2.bad-1.0", "");
+    assertEnds(session.run("rollback", "--yes", "--format", "json"), 3, "UPG9023");
+    assertEquals("a2=1.0", servers.changes());
+  }
+
   @Test
-  void aLoopWithoutAHealthCheckGetsAWarning() throws IOException {
+  void aWaitInALaterLoopCountsInARollbackOfTheNodeAlone() throws IOException {
+    failAt("a2",
+        "foreach node in app { put(node) }\nforeach node in app { wait until running(node) == version timeout 1s }");
+    upg(0, session, "rollback --yes --limit a2");
+    upg(0, session, "rollback --yes");
+    assertEquals("a2=1.0 a1=1.0", servers.changes());
+  }
+
+  @Test
+  void aNodeThatWasReturnedWithoutACheckHoldsUpTheNextRollback() throws IOException {
     failAt("a2", "foreach node in app { put(node) }");
-    assertTrue(upg(0, session, "rollback --yes").out().contains("the loop that has changed a2 has no health check"));
+    upg(0, session, "rollback --yes --limit a2");
+    assertEnds(session.run("rollback", "--yes"), 2, "`a1` was not changed: a2 may still be down");
+    servers.playbook("rollback", "foreach node in app { TURN }");
+    upg(0, session, "rollback --yes");
+    assertEquals("a2=1.0 a1=1.0", servers.changes());
   }
 
   @Test
@@ -198,11 +233,25 @@ final class DownNodesTest {
   @Test
   void aPlaybookMayStopAllServersBeforeItStartsAny() throws IOException {
     failAt("a2", """
-        foreach node in app { remote node in node.home "rm -f ${node.name}.up" }
+        ## @interlock
+        action stop_all() { foreach node in app { remote node in node.home "rm -f ${node.name}.up" } }
+        stop_all()
         foreach node in app { put(node) }
         """);
     upg(0, session, "rollback --yes");
-    assertEquals("a2=1.0 a1=1.0", servers.changes());
+    assertEquals("a1=1.0 a2=1.0", servers.changes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"foreach node in db { spare(node) }\nforeach node in app { TURN }",
+      "foreach node in app { put(node); spare(node) }",
+      "foreach node in app { if node.zone == \"west\" { spare(node) }; TURN }"})
+  void anInterlockThatHasNotRunForANodeDoesNotExemptIt(String rollback) throws IOException {
+    failAt("a2", SPARE + rollback);
+    assertEnds(session.run("rollback", "--yes"), 2, "`a1` was not changed: a2 may still be down");
+    servers.playbook("rollback", SPARE + "foreach node in app { spare(node); TURN }");
+    upg(0, session, "rollback --yes");
+    assertEquals("a1=1.0! a2=1.0", servers.changes());
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.upg.cli;
 import static dev.upg.cli.CommandsInFolder.assertEnds;
 import static dev.upg.cli.StoredCluster.upg;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -23,6 +24,12 @@ final class InnerLoopsTest {
       }
       foreach node in app { with drained() { TURN } }
       """;
+  private static final String QUIET = "scope quiet() { enter { say \"off\" }; leave { say \"on\" } }\n";
+  private static final String AROUND = """
+      foreach one in lb { log(one, "off") }
+      foreach node in app { TURN }
+      foreach one in lb { log(one, "on") }
+      """;
   @TempDir
   Path root;
   private FileServers servers;
@@ -40,6 +47,8 @@ final class InnerLoopsTest {
       "scope s() { enter { log(db[0], \"off\") }; leave { foreach one in lb { log(one, \"on\") } } }\nwith s() { put(app[0]) }",
       "foreach node in app { put(node); foreach one in lb.where(it -> running(it) == none) { require running(one) == none } }",
       "foreach node in app { try { put(node) } rescue _ { foreach one in lb { log(one, \"on\") } } }",
+      "foreach node in app { put(node); foreach one in lb.flat_map(it -> [it]).distinct() { log(one, \"on\") } }",
+      "foreach node in app { put(node); foreach one in [] + lb.where(it -> running(it) == none) { log(one, \"on\") } }",
       "record Job { on: Server }\nforeach job in app.map(it -> Job(it)) { put(job.on); foreach one in lb { log(one, \"on\") } }"})
   void runAndPlanRefuseBeforeAnyChange(String statements) throws IOException {
     servers.playbook("upgrade", statements);
@@ -50,13 +59,79 @@ final class InnerLoopsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"scope s() { enter { log(db[0], \"off\") }; leave { log(db[0], \"on\") } }\nwith s() {",
-      "foreach _zone in [\"east\"] {"})
-  void aLoopBesideTheServersLoopIsNotEmptiedInSilence(String around) throws IOException {
-    servers.playbook("upgrade", around + "\nforeach one in lb { log(one, \"off\") }\nforeach node in app { TURN } }");
+  @ValueSource(strings = {QUIET + "with quiet() { " + AROUND + " }", "foreach _zone in [\"east\"] { " + AROUND + " }",
+      QUIET
+          + "action all() { foreach one in lb { log(one, \"on\") } }\nwith quiet() { foreach node in app { TURN }; all() }",
+      QUIET + "with quiet() { foreach one in lb { log(one, \"off\"); require running(one) == none }\n"
+          + "foreach node in app { put(node) }\nforeach one in lb { log(one, \"on\"); require running(one) == none } }"})
+  void aLoopBesideTheServersLoopIsNotEmptied(String statements) throws IOException {
+    servers.playbook("upgrade", statements);
+    assertEnds(session.run((RUN + "a1").split(" ")), 2, "leaves l1, l2 out", "`unlimited`", "add the group `lb`");
+    assertEquals("", servers.changes());
+    upg(0, session, RUN + "a1,lb");
+    assertTrue(servers.changes().endsWith("a1=2.0 l1:on l2:on"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {AROUND,
+      QUIET
+          + "with quiet() { foreach one in lb { put(one); wait until running(one) == version timeout 1s }\nforeach node in app { TURN } }",
+      QUIET
+          + "with quiet() { foreach one in (lb.group_by(it -> 1).values().first() ?? []) { log(one, \"off\") }\nforeach node in app { TURN } }"})
+  void aLoopThatCannotBeRefusedIsNotEmptiedInSilence(String statements) throws IOException {
+    servers.playbook("upgrade", statements);
     var warning = "warning: the limit leaves out l1, l2, so the loop at";
     assertTrue(upg(0, session, "plan upgrade.upg -i hosts.ini --limit a1").out().contains(warning));
     assertTrue(upg(0, session, RUN + "a1").out().contains(warning));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"foreach node in db { TURN }",
+      "foreach node in db { remote node \"false && systemctl restart store\" }",
+      "foreach node in db { swap(node) }", "foreach node in db { require running(node) != none }",
+      "foreach one in lb where service.is_selected(one) { log(one, \"off\") }",
+      "foreach node in app + db { remote node \"true\" }"})
+  void aLimitMayNarrowALoopOverOtherServersInAScope(String loop) throws IOException {
+    servers.playbook("upgrade", QUIET + "## @disrupts\naction swap(node: Server) { put(node) }\nwith quiet() { " + loop
+        + "\nforeach node in app { TURN } }");
+    assertFalse(upg(0, session, RUN + "a1").out().contains("the limit leaves out"));
+    assertEquals("a1=2.0", servers.changes());
+  }
+
+  @Test
+  void aScopeInWhichTheLimitLeavesNoServerIsNotRefused() throws IOException {
+    servers.playbook("upgrade", QUIET + "with quiet() { " + AROUND + " }\nforeach node in db { TURN }");
+    upg(0, session, RUN + "d1");
+    assertEquals("d1=2.0", servers.changes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {QUIET + "with quiet() { " + AROUND + " }", "foreach _zone in [\"east\"] { " + AROUND + " }",
+      QUIET + "with quiet() { step \"off\" { foreach one in lb { log(one, \"off\") } }\n"
+          + "try { foreach node in app { TURN } } always { foreach one in lb { log(one, \"on\") } } }"})
+  void aRollbackRunsTheLoopsAroundItsServersWhole(String rollback) throws IOException {
+    failAtSecond(rollback);
+    upg(0, session, "rollback --yes");
+    assertEquals("l1:off l2:off a2=1.0 a1=1.0 l1:on l2:on", servers.changes());
+  }
+
+  @Test
+  void aRollbackDoesNotGuessAboutASingleLoopOverNodesOutsideIt() throws IOException {
+    var rollback = QUIET
+        + "with quiet() { foreach one in lb CLAUSE { log(one, \"off\") }\nforeach node in app { TURN } }";
+    failAtSecond(rollback.replace("CLAUSE", ""));
+    assertEnds(session.run("rollback", "--yes"), 2, "This rollback's limit leaves l1, l2 out", "`unlimited`");
+    servers.playbook("rollback", rollback.replace("CLAUSE", "unlimited"));
+    upg(0, session, "rollback --yes");
+    assertEquals("l1:off l2:off a2=1.0 a1=1.0", servers.changes());
+  }
+
+  private void failAtSecond(String rollback) throws IOException {
+    servers.playbook("upgrade", AROUND);
+    servers.playbook("rollback", rollback);
+    servers.write("a2.bad-2.0", "");
+    upg(3, session, "run upgrade.upg -i hosts.ini");
+    servers.changes();
   }
 
   @Test
@@ -80,7 +155,7 @@ final class InnerLoopsTest {
 
   @Test
   void aListThatOnlyTheRunKnowsIsRefusedAtItsLoop() throws IOException {
-    var playbook = "foreach node in app { foreach one in lb.flat_map(it -> [it]) CLAUSE { log(one, \"off\") }; put(node) }";
+    var playbook = "foreach node in app { foreach one in (lb.group_by(it -> 1).values().first() ?? []) CLAUSE { log(one, \"off\") }; put(node) }";
     servers.playbook("upgrade", playbook.replace("CLAUSE", ""));
     assertEnds(session.run("plan", "upgrade.upg", "-i", "hosts.ini", "--limit", "a1"), 1, "leaves l1, l2 out");
     assertEnds(session.run((RUN + "a1").split(" ")), 3, "leaves l1, l2 out");

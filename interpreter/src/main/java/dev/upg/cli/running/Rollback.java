@@ -268,7 +268,9 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
 
   /** @param nodes those that this rollback returns */
   private Bound.Undone facts(Continuation run, List<String> nodes, Optional<RunFiles> own) throws IOException {
-    return Bound.Undone.of(left(run), nodes, LaterRuns.of(run.record(), store, own).mayBeDown());
+    var later = LaterRuns.of(run.record(), store, own);
+    return Bound.Undone.of(left(run), nodes, later.mayBeDown())
+        .withDown(later.unchecked().stream().filter(bound.addresses()::containsKey).toList());
   }
 
   private RolledBack undone(Continuation run) {

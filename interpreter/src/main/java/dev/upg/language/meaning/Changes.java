@@ -5,12 +5,14 @@ import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.Mark;
 import dev.upg.language.command.CommandTable;
 import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.command.CommandText;
 import dev.upg.language.command.Invocation;
 import dev.upg.language.library.Library;
 import dev.upg.language.meaning.ChangeMeaning.Kind;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +91,12 @@ public final class Changes {
 
   private static boolean isAround(CheckedFunction function, List<String> calls, Span at) {
     return function.declaration().span().contains(at) || calls.contains(function.signature().name());
+  }
+
+  /** Whether the table knows from the text of a command alone that it stops or starts a server. */
+  public static boolean stopsOrStarts(Expression.RemoteCommand command) {
+    var kind = of(Invocation.in(new CommandText(command).filled(), word -> word, ""), CommandTable.BUILT_IN);
+    return command.changes() && (kind == Kind.STARTS || new ChangeMeaning(kind, false).takesDown());
   }
 
   /** A script that starts a server after stopping one restarts it. */

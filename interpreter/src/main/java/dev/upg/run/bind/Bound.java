@@ -39,6 +39,11 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
       return new Undone(down.stream().filter(left::contains).toList(),
           left.stream().filter(node -> !returning.contains(node)).collect(Collectors.toSet()));
     }
+
+    /** With more nodes that may be down, though they have been returned. */
+    public Undone withDown(List<String> returned) {
+      return new Undone(Stream.concat(down.stream(), returned.stream()).distinct().toList(), postponed);
+    }
   }
 
   public Bound(CheckedProgram program, Map<String, Value> parameters, Map<String, List<Value.NodeRef>> groups,
@@ -72,6 +77,12 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
    */
   public boolean isWithheld(Value.NodeRef node) {
     return undone.map(run -> run.postponed().contains(node.name())).orElseGet(() -> !isInLimit(node));
+  }
+
+  /** Whether the limit has no node of any group that has this one. */
+  public boolean isInOtherGroup(String node) {
+    return groups.values().stream().filter(group -> group.stream().anyMatch(one -> one.name().equals(node)))
+        .flatMap(List::stream).noneMatch(this::isInLimit);
   }
 
   /** The same as the rollback of a run. */

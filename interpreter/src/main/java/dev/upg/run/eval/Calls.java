@@ -113,6 +113,7 @@ public final class Calls {
       Expression.Call call, Frame frame) {
     var own = frame.called(function.module(), environment(function, arguments, frame)).at(place(function, frame));
     tellOrigins(function, call, own.environment(), frame);
+    new DownNodes(frame).calls(function, arguments.values());
     var inside = function.signature().kind() == Signature.Kind.ACTION ? own : own.looking();
     Supplier<Value> result = () -> frame.context().interpreter().call(function, arguments.values(), call, frame,
         () -> inside.run(declared.body().orElseThrow().statements()).orElse(Value.NOTHING));

@@ -1,6 +1,8 @@
 package dev.upg.run.eval;
 
 import dev.upg.language.check.PositionCalls;
+import dev.upg.language.meaning.CheckMeaning;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
@@ -12,6 +14,7 @@ import dev.upg.run.effect.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The health checks with which a loop's body ends: the playbook's own test of whether the next node may follow. */
@@ -19,14 +22,14 @@ public final class ClosingChecks {
   private ClosingChecks() {}
 
   /**
-   * Evaluates them once. False if there are none, or one can't be evaluated without the rest of the body.
+   * Evaluates them once. False if none is conclusive, or one can't be evaluated without the rest of the body.
    *
    * @param inside has the loop's variable
    */
-  static boolean hold(Foreach loop, Frame inside) {
+  static boolean hold(Foreach loop, Predicate<Statement> isConclusive, Frame inside) {
     var checks = find(loop, inside);
     try {
-      return !checks.isEmpty() && checks.stream()
+      return checks.stream().anyMatch(isConclusive) && conditions(checks)
           .allMatch(check -> standsAlone(check, loop, inside) && Evaluator.holds(check, inside.unrecorded()));
     } catch (Failure failure) {
       if (failure.isGuard()) {
@@ -38,20 +41,35 @@ public final class ClosingChecks {
 
   /** Those that can be evaluated without the rest of the body. */
   static Stream<Expression> standingAlone(Foreach loop, Frame frame) {
-    return find(loop, frame).stream().filter(check -> standsAlone(check, loop, frame));
+    return conditions(find(loop, frame)).filter(check -> standsAlone(check, loop, frame));
   }
 
-  /** Whether a server that is down could not be expected to pass the condition. */
-  static boolean showsUp(Expression condition, Frame frame) {
-    return LookingParts.looks(condition, frame.module()) && frame.meaning(condition, true).suggestsUp();
+  private static Stream<Expression> conditions(List<Statement> checks) {
+    return checks.stream().flatMap(check -> condition(check).stream());
   }
 
-  /** The last ones that follow a change. Those before the first change are preconditions. */
-  private static List<Expression> find(Foreach loop, Frame frame) {
-    var checks = new ArrayList<Expression>();
+  /** Whether it is a check that a server which is down could not be expected to pass. */
+  static boolean showsUp(Statement check, Frame frame) {
+    return condition(check).filter(
+        condition -> LookingParts.looks(condition, frame.module()) && frame.meaning(condition, true).suggestsUp())
+        .isPresent();
+  }
+
+  /** Whether such a check is known to ask for health, or waits, as one does for a server and not for a file. */
+  static boolean isOfHealth(Statement check, Frame frame) {
+    return check instanceof WaitUntil || (check instanceof Statement.Ensure ensure && ensure.timeout().isPresent())
+        || frame.meaning(condition(check).orElseThrow(), true) == CheckMeaning.HEALTHY;
+  }
+
+  /** The last ones that follow a change. Those before the first change are preconditions, and a stop or a start outdates those before it. */
+  private static List<Statement> find(Foreach loop, Frame frame) {
+    var checks = new ArrayList<Statement>();
     for (var statement : flat(loop.body().statements()).toList().reversed()) {
-      var check = condition(statement).filter(condition -> showsUp(condition, frame));
-      check.ifPresent(checks::addFirst);
+      if (showsUp(statement, frame)) {
+        checks.addFirst(statement);
+      } else if (checks.isEmpty() && LoopRole.stopsOrStarts(Term.of(statement, frame.module()))) {
+        break;
+      }
       if (!checks.isEmpty() && changes(statement, frame)) {
         return checks;
       }

@@ -1,33 +1,35 @@
 package dev.upg.run.eval;
 
-import dev.upg.language.check.Mark;
+import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.language.meaning.ChangeMeaning;
-import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Span;
-import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.eval.Frame.Turn;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.Entry;
 import dev.upg.run.state.Notes;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The interlock of a rollback. The nodes that the undone run may have left down go first, then those that a loop finds down. No other server may go down until a check has found each of
- * them up, or the same loop has changed and finished it. A plan and a run tell it the same events. Its state is in the run's notes, so it outlasts
- * a resume.
+ * The interlock of a rollback. The nodes that the undone run may have left down go first, then those that a loop finds down. No other server may go
+ * down until a check has found each of them up, unless the playbook's own {@link Interlocks} have decided about it. A plan and a run tell it the
+ * same events. Its state is in the run's notes, so it outlasts a resume.
  */
 public record DownNodes(Frame frame) {
   private static final String ACCEPT = "may-be-down";
   private static final String FOUND = "found down";
+  private static final String HEALTH = "down\t";
 
   /** When a loop takes an item. Items of different ranks never run together. */
   public enum Rank {
@@ -37,19 +39,37 @@ public record DownNodes(Frame frame) {
   /** What this rollback has seen of a node. */
   private enum Health { UNTOUCHED, CHANGED, FAILED, UP }
 
-  /** How far one loop is with it. */
-  private enum Progress { NONE, CHANGED, FINISHED }
+  /** What it starts with. */
+  public record Start(List<String> nodes, Interlocks interlocks) {}
 
-  /** Empty unless this is a rollback that needs the interlock. The library of an earlier release lacks the mark. */
-  static Optional<List<String>> of(Bound bound) {
-    var program = bound.program();
-    return bound.undone().map(Bound.Undone::down)
-        .filter(any -> !program.hasOtherLibrary() && program.unit().statements().stream().noneMatch(statement -> Term
-            .of(statement, program.module()).reaches(function -> function.marks().has(Mark.Kind.INTERLOCK))));
+  /** Empty unless this is a rollback. The library of an earlier release lacks the mark {@code @interlock}. */
+  static Optional<Start> of(Bound bound) {
+    return bound.undone().filter(any -> !bound.program().hasOtherLibrary())
+        .map(run -> new Start(run.down(), Interlocks.of(bound.program())));
+  }
+
+  /** The nodes that these entries, of a run's rollbacks in their order, have changed without finding them up. */
+  public static List<String> unchecked(List<Entry> entries) {
+    var nodes = new LinkedHashSet<String>();
+    entries.stream().flatMap(entry -> Notes.of(entry).stream()).filter(note -> note.getKey().startsWith(HEALTH))
+        .forEach(note -> {
+          var node = note.getKey().substring(HEALTH.length());
+          if (note.getValue().equals(Health.UP.name())) {
+            nodes.remove(node);
+          } else {
+            nodes.add(node);
+          }
+        });
+    return List.copyOf(nodes);
+  }
+
+  /** A playbook with an interlock of its own finds and orders its nodes itself. */
+  private boolean leads() {
+    return frame.program().down().filter(start -> !start.interlocks().exist()).isPresent();
   }
 
   private List<String> leftDown() {
-    return frame.program().down().orElse(List.of());
+    return frame.program().down().map(Start::nodes).orElse(List.of());
   }
 
   private List<String> foundDown() {
@@ -63,7 +83,7 @@ public record DownNodes(Frame frame) {
 
   public Rank rank(Value item) {
     var names = item.nodes().stream().map(Value.NodeRef::name).toList();
-    if (names.stream().anyMatch(leftDown()::contains)) {
+    if (leads() && names.stream().anyMatch(leftDown()::contains)) {
       return Rank.LEFT_DOWN;
     }
     return names.stream().anyMatch(foundDown()::contains) ? Rank.FOUND_DOWN : Rank.OTHER;
@@ -71,20 +91,26 @@ public record DownNodes(Frame frame) {
 
   /** A server may have gone down unrecorded. So a loop first probes all its nodes, also those outside the limit. */
   public void probe(Foreach loop, List<Value> items) {
-    if (frame.program().down().isEmpty() || frame.looks() || frame.isInOtherWork()) {
+    if (!leads() || frame.looks() || frame.isInOtherWork()) {
       return;
     }
     var servers = items.stream().filter(item -> Turn.of(loop, item).isPresent()).toList();
     var outliers = Outliers.among(servers, loop, frame);
     for (var item : servers) {
       var node = Turn.of(loop, item).orElseThrow().node();
-      if (outliers.contains(item) && !all().contains(node)) {
-        var found = Stream.concat(foundDown().stream(), Stream.of(node)).toList();
-        frame.ledger().notes().put(FOUND, String.join("\t", found), frame.ledger());
-        say(node + " fails a check of the loop at line " + loop.span().line() + ", so it may be down");
-      } else if (!outliers.contains(item) && foundDown().contains(node)) {
+      if (outliers.contains(item)) {
+        failsCheck(new Turn(loop, node));
+      } else if (foundDown().contains(node) || (leftDown().contains(node) && !isInLimit(node))) {
         verify(new Turn(loop, node), frame.forItem(loop, item));
       }
+    }
+  }
+
+  private void failsCheck(Turn turn) {
+    note(failedKey(turn), "yes");
+    if (!all().contains(turn.node())) {
+      note(FOUND, String.join("\t", Stream.concat(foundDown().stream(), Stream.of(turn.node())).toList()));
+      say(turn.node() + " fails a check of the loop at line " + turn.loop().span().line() + ", so it may be down");
     }
   }
 
@@ -99,33 +125,23 @@ public record DownNodes(Frame frame) {
       return body.get();
     }
     var turn = own.get();
-    if (progress(turn) == Progress.FINISHED) {
-      set(turn, Progress.NONE);
-    }
     if (health(turn.node()) == Health.FAILED && frame.section().turns().size() == 1) {
-      set(turn.node(), progress(turn) == Progress.CHANGED ? Health.CHANGED : Health.UNTOUCHED);
+      set(turn.node(), Health.CHANGED);
     }
     Optional<Value> returned;
     try {
       returned = body.get();
     } catch (Failure failure) {
-      set(turn.node(), Health.FAILED);
+      failed(turn);
       throw failure;
     }
-    if (progress(turn) == Progress.CHANGED && health(turn.node()) != Health.FAILED) {
-      set(turn, Progress.FINISHED);
-    } else {
-      verify(turn, frame);
-    }
+    verify(turn, frame);
     return returned;
   }
 
   /** The {@code where} of a loop has left out these items. That doesn't say whether a node is back, or too broken to be due. */
   public void excluded(Foreach loop, Stream<Value> items) {
-    items.forEach(item -> turnOf(loop, item).ifPresent(turn -> {
-      set(turn, Progress.NONE);
-      verify(turn, frame.forItem(loop, item));
-    }));
+    items.forEach(item -> turnOf(loop, item).ifPresent(turn -> verify(turn, frame.forItem(loop, item))));
   }
 
   /** An earlier process has finished these items, perhaps with a {@code rescue}. */
@@ -141,33 +157,58 @@ public record DownNodes(Frame frame) {
 
   /** Somebody may have repaired a node that a loop hasn't changed. Then it passes the checks with which that loop ends a turn. */
   private void verify(Turn turn, Frame inside) {
-    if (health(turn.node()) != Health.UP && ClosingChecks.hold(turn.loop(), inside)) {
+    if (health(turn.node()) != Health.UP
+        && ClosingChecks.hold(turn.loop(), check -> provesUp(check, List.of(turn), inside), inside)) {
       set(turn.node(), Health.UP);
     }
   }
 
   /** A {@code wait until}, {@code require} or {@code ensure} has ended. Outside of turns, it counts for what was changed before it. */
-  public void checked(Expression condition, boolean holds) {
-    if (all().isEmpty() || frame.section().isOfScope() || !ClosingChecks.showsUp(condition, frame)) {
+  public void checked(Statement check, boolean holds) {
+    if (all().isEmpty() || frame.section().isOfScope() || !ClosingChecks.showsUp(check, frame)) {
+      return;
+    }
+    if (!holds) {
+      failed();
       return;
     }
     var turns = frame.section().turns();
-    if (!holds) {
-      failed();
-    } else if (turns.isEmpty()) {
+    if (!provesUp(check, turns, frame)) {
+      return;
+    }
+    if (turns.isEmpty()) {
       all().stream().filter(node -> health(node) == Health.CHANGED).forEach(node -> set(node, Health.UP));
-    } else if (all().contains(turns.getLast().node()) && isChanged(turns.getLast())) {
+    } else if (health(turns.getLast().node()) != Health.UNTOUCHED) {
       set(turns.getLast().node(), Health.UP);
     }
   }
 
-  private boolean isChanged(Turn turn) {
-    return health(turn.node()) == Health.CHANGED || progress(turn) == Progress.CHANGED;
+  /** Any other check may ask only for the installed files. It counts if the node has failed the loop's checks before. */
+  private boolean provesUp(Statement check, List<Turn> turns, Frame at) {
+    return ClosingChecks.isOfHealth(check, at) || turns.stream().anyMatch(turn -> noted(failedKey(turn)).isPresent());
   }
 
   /** A change or a check has failed, whatever the playbook makes of that. */
   void failed() {
-    ownTurns().forEach(turn -> set(turn.node(), Health.FAILED));
+    ownTurns().forEach(this::failed);
+  }
+
+  private void failed(Turn turn) {
+    if (health(turn.node()) != Health.UNTOUCHED) {
+      set(turn.node(), Health.FAILED);
+    }
+  }
+
+  /** A function is called. An interlock decides about the node whose turn it is, or else about those that it is given. */
+  void calls(CheckedFunction function, List<Value> arguments) {
+    if (!Interlocks.isOne(function) || all().isEmpty()) {
+      return;
+    }
+    var turns = frame.section().turns();
+    var nodes = turns.isEmpty()
+        ? arguments.stream().filter(Value.NodeRef.class::isInstance).map(node -> ((Value.NodeRef) node).name())
+        : turns.stream().map(Turn::node);
+    nodes.forEach(node -> note(interlockKey(node), "yes"));
   }
 
   private List<Turn> ownTurns() {
@@ -181,77 +222,87 @@ public record DownNodes(Frame frame) {
       return;
     }
     var meaning = classify.get();
-    boolean isSetting = frame.section().isOfScope() || frame.changesCluster(at);
     var turns = frame.section().turns();
+    boolean isSetting = frame.section().isOfScope() || frame.changesCluster(at)
+        || (!turns.isEmpty() && InnerLoops.supportsOthers(turns.getFirst(), frame));
     var own = turns.isEmpty()
         ? Stream.of(target.name()).filter(all()::contains).toList()
         : ownTurns().stream().map(Turn::node).toList();
     boolean mayTakeOther = own.isEmpty()
         ? meaning.takesDown() || (meaning.mayTakeDown() && !isSetting)
         : meaning.takesDown() && !all().contains(target.name()) && frame.program().bound().isInLimit(target);
-    if (mayTakeOther) {
-      var node = own.isEmpty() && !turns.isEmpty() ? turns.getFirst().node() : target.name();
-      require(all().stream().filter(down -> !isBack(down)).toList(), "`" + node + "` was not changed", at,
-          "this could take a second server down");
-      all().forEach(this::warnIfUnchecked);
+    var node = own.isEmpty() && !turns.isEmpty() ? turns.getFirst().node() : target.name();
+    if (mayTakeOther && !isInterlocked(node, at)) {
+      requireUp(all(), node, at);
     }
     // A node that only fails a check may still serve.
     if (meaning.mayTakeDown() && !isSetting && !own.isEmpty() && foundDown().containsAll(own)) {
-      require(leftDown().stream().filter(down -> !isBack(down)).toList(), "`" + own.getFirst() + "` was not changed",
-          at,
-          "this could take a second server down");
+      requireUp(leftDown(), own.getFirst(), at);
     }
     if (isSetting && !meaning.takesDown()) {
       return;
     }
-    own.stream().filter(node -> health(node) == Health.UNTOUCHED).forEach(node -> set(node, Health.CHANGED));
-    if (meaning.mayTakeDown() || meaning.kind() == ChangeMeaning.Kind.STARTS) {
-      ownTurns().forEach(turn -> set(turn, Progress.CHANGED));
-    }
+    boolean outdatesChecks = meaning.takesDown() || meaning.kind() == ChangeMeaning.Kind.STARTS;
+    own.stream().filter(one -> health(one) == Health.UNTOUCHED || (health(one) == Health.UP && outdatesChecks))
+        .forEach(one -> set(one, Health.CHANGED));
   }
 
-  private void warnIfUnchecked(String node) {
-    var key = key(node) + "\tunchecked";
-    if (health(node) == Health.CHANGED && noted(key).isEmpty()) {
-      frame.ledger().notes().put(key, "reported", frame.ledger());
-      say("warning: the loop that has changed " + node + " has no health check, so it may still be down");
+  /** A server that an interlock has changed is its to decide about from then on: it may have stopped them all. */
+  private boolean isInterlocked(String node, Span at) {
+    var interlocks = frame.program().down().orElseThrow().interlocks();
+    if (interlocks.surround(at, frame)) {
+      note(interlockKey(node), "yes");
     }
+    return noted(interlockKey(node)).isPresent() || interlocks.coverLibrary(at, frame.section().turns());
   }
 
-  private boolean isBack(String node) {
-    return health(node) == Health.UP || (health(node) != Health.FAILED
-        && frame.section().turns().stream()
-            .anyMatch(turn -> progress(new Turn(turn.loop(), node)) == Progress.FINISHED));
+  private void requireUp(List<String> nodes, String next, Span at) {
+    var down = unexcused(nodes.stream().filter(node -> health(node) != Health.UP));
+    if (down.isEmpty()) {
+      return;
+    }
+    var refusal = refusal(down, "`" + next + "` was not changed", at, "this could take a second server down");
+    boolean isUnchecked = down.stream().anyMatch(node -> health(node) == Health.CHANGED);
+    if (isUnchecked) {
+      refusal = refusal.help("End each node's turn with a `wait until` that only a running server passes.")
+          .help("If the playbook stops all servers on purpose, mark the function that does so `@interlock`.");
+    }
+    if (down.stream().allMatch(node -> health(node) != Health.FAILED && isReturned(node))
+        && !frame.section().turns().isEmpty()) {
+      refusal = refusal.help("If a later loop " + (isUnchecked ? "checks" : "returns")
+          + " it, run `upg rollback --limit " + String.join(",", down) + "` first, then `upg rollback`.");
+    }
+    throw withOverrides(refusal, down);
   }
 
   /** Fails if the playbook has ended without returning one of its nodes that may be down. A later rollback would trust that it has */
   public void requireReturned() {
-    var left = all().stream().filter(this::isInLimit)
-        .filter(node -> health(node) == Health.UNTOUCHED || health(node) == Health.FAILED).toList();
-    require(left, "The rollback is not complete", frame.program().title(), "this playbook hasn't brought it back");
+    var left = unexcused(all().stream().filter(node -> leads() && isInLimit(node))
+        .filter(node -> health(node) == Health.UNTOUCHED || health(node) == Health.FAILED));
+    if (!left.isEmpty()) {
+      throw withOverrides(refusal(left, "The rollback is not complete", frame.program().title(),
+          "this playbook hasn't brought it back"), left);
+    }
   }
 
-  private void require(List<String> nodes, String consequence, Span at, String label) {
-    var down = nodes.stream().filter(node -> !frame.ledger().isGivenUp(node)).toList();
-    if (down.isEmpty()) {
-      return;
+  /** Those that the operator has neither given up nor vouched for. */
+  private List<String> unexcused(Stream<String> nodes) {
+    var down = nodes.filter(node -> !frame.ledger().isGivenUp(node)).toList();
+    var reason = down.isEmpty() ? Optional.<String>empty() : Findings.acceptance(ACCEPT, frame);
+    if (reason.isEmpty()) {
+      return down;
     }
-    var reason = Findings.acceptance(ACCEPT, frame);
-    if (reason.isPresent()) {
-      down.forEach(node -> Findings.accept(ACCEPT, Optional.of(node), "may be down", reason.get(), frame));
-      return;
-    }
-    var names = String.join(",", down);
-    var refusal = Diagnostic
-        .failed(Code.SECOND_OUTAGE, consequence + ": " + Names.of(down) + " may still be down", at, label);
-    boolean mayComeLater = down.stream().allMatch(node -> health(node) == Health.UNTOUCHED && isReturned(node))
-        && !frame.section().turns().isEmpty();
-    throw Failure.ofRefusal((mayComeLater
-        ? refusal
-            .help("If a later loop returns it, run `upg rollback --limit " + names + "` first, then `upg rollback`.")
-        : refusal)
-        .help("If you have started it and it is healthy, add `--accept '" + ACCEPT
-            + "=REASON'`. If it is dead for good, add `--give-up " + names + " --reason TEXT`."));
+    down.forEach(node -> Findings.accept(ACCEPT, Optional.of(node), "may be down", reason.get(), frame));
+    return List.of();
+  }
+
+  private static Diagnostic refusal(List<String> down, String consequence, Span at, String label) {
+    return Diagnostic.failed(Code.SECOND_OUTAGE, consequence + ": " + Names.of(down) + " may still be down", at, label);
+  }
+
+  private static Failure withOverrides(Diagnostic refusal, List<String> down) {
+    return Failure.ofRefusal(refusal.help("If you have started it and it is healthy, add `--accept '" + ACCEPT
+        + "=REASON'`. If it is dead for good, add `--give-up " + String.join(",", down) + " --reason TEXT`."));
   }
 
   private boolean isInLimit(String node) {
@@ -264,31 +315,27 @@ public record DownNodes(Frame frame) {
   }
 
   private Health health(String node) {
-    return noted(key(node)).map(Health::valueOf).orElse(Health.UNTOUCHED);
-  }
-
-  private Progress progress(Turn turn) {
-    return noted(key(turn)).map(Progress::valueOf).orElse(Progress.NONE);
+    return noted(HEALTH + node).map(Health::valueOf).orElse(Health.UNTOUCHED);
   }
 
   private void set(String node, Health health) {
-    frame.ledger().notes().put(key(node), health.name(), frame.ledger());
+    note(HEALTH + node, health.name());
   }
 
-  private void set(Turn turn, Progress progress) {
-    frame.ledger().notes().put(key(turn), progress.name(), frame.ledger());
+  private void note(String key, String value) {
+    frame.ledger().notes().put(key, value, frame.ledger());
   }
 
   private Optional<String> noted(String key) {
     return frame.ledger().notes().get(key).map(Notes.Note::value);
   }
 
-  private static String key(String node) {
-    return "down\t" + node;
+  private static String interlockKey(String node) {
+    return "interlock\t" + node;
   }
 
-  private static String key(Turn turn) {
+  private static String failedKey(Turn turn) {
     var loop = turn.loop().span();
-    return key(turn.node()) + "\t" + loop.file().name() + "\t" + loop.start();
+    return "failed check\t" + turn.node() + "\t" + loop.file().name() + "\t" + loop.start();
   }
 }

@@ -30,7 +30,7 @@ public final class LoopItems {
     // A restore can't be refused, so it reaches all its nodes.
     return InnerLoops.mustBeWhole(loop, frame)
         ? frame.shielded() || !item.nodes().stream().allMatch(bound::isWithheld)
-        : item.nodes().stream().anyMatch(bound::isInLimit);
+        : item.nodes().stream().anyMatch(bound::isInLimit) || InnerLoops.isKeptByRollback(loop, item, frame);
   }
 
   /** The library's loops over records aren't limited: they apply a setting or a step to the whole cluster. */

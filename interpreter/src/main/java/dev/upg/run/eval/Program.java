@@ -4,7 +4,6 @@ import dev.upg.language.meaning.Changes;
 import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.language.source.Span;
 import dev.upg.run.bind.Bound;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,11 +18,11 @@ import java.util.stream.Stream;
  * @param globals parameters and groups; {@link Globals} evaluates them
  * @param checks the conditions that have been classified, each with the value with which it passes
  * @param earlier by node, the notes of earlier runs, the latest first
- * @param down the nodes that {@link DownNodes} starts with; empty where it doesn't apply
+ * @param down what {@link DownNodes} starts with; empty where it doesn't apply
  */
 public record Program(Bound bound, Map<String, NativeFunction> natives, Environment globals, HomeFolders homes,
     SideBySide sideBySide, Changes changes, Map<Map.Entry<Span, Boolean>, CheckMeaning> checks,
-    Function<String, Stream<Discovery.Earlier>> earlier, Optional<List<String>> down) {
+    Function<String, Stream<Discovery.Earlier>> earlier, Optional<DownNodes.Start> down) {
   /** So many nodes are probed at the same time for the items of a list: as many as log in at once. */
   public static final int AT_ONCE = 32;
 

@@ -187,7 +187,7 @@ final class Executor implements Interpreter {
     boolean isOver = !(statement instanceof Statement.Pause) || !ledger.needsPauseAgain(frame.position());
     if (hasEnd && ledger.isDone(frame.position()) && isOver) {
       if (statement instanceof WaitUntil wait) {
-        gates.asked(wait.condition(), true, frame);
+        gates.asked(wait, true, frame);
       }
       return Optional.empty();
     }
@@ -309,7 +309,7 @@ final class Executor implements Interpreter {
     if (holds.isEmpty()) {
       return Optional.empty();
     }
-    gates.asked(require.condition(), holds.get(), frame);
+    gates.asked(require, holds.get(), frame);
     if (holds.get()) {
       confirmed(require.condition(), true, frame);
       return Optional.empty();
@@ -329,7 +329,7 @@ final class Executor implements Interpreter {
       ledger.forget(frame.position());
     }
     if (Evaluator.holds(ensure.condition(), frame)) {
-      gates.asked(ensure.condition(), true, frame);
+      gates.asked(ensure, true, frame);
       frame.verdict(ensure.condition(), Entry.Gate.Verdict.HELD);
       return Optional.empty();
     }
@@ -347,7 +347,7 @@ final class Executor implements Interpreter {
     while (!Evaluator.holds(ensure.condition(), watched.frame().unrecorded())) {
       var left = Duration.between(run.clock().awake(), end);
       if (!left.isPositive()) {
-        gates.asked(ensure.condition(), false, frame);
+        gates.asked(ensure, false, frame);
         throw Failure.of(Failures.located(watched.facts(Diagnostic.failed(Code.NOT_MET,
             "The `ensure` block ran, but its condition is still false", ensure.condition().span(),
             "condition is false")), frame));
@@ -355,7 +355,7 @@ final class Executor implements Interpreter {
       frame.sleep(left.compareTo(ENSURE_INTERVAL) < 0 ? left : ENSURE_INTERVAL);
     }
     frame.verdict(ensure.condition(), Entry.Gate.Verdict.HELD);
-    gates.asked(ensure.condition(), true, frame);
+    gates.asked(ensure, true, frame);
     return Optional.empty();
   }
 

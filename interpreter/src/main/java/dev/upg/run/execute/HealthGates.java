@@ -6,8 +6,10 @@ import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.RunServices;
+import dev.upg.run.eval.ClosingChecks;
 import dev.upg.run.eval.DownNodes;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LookingParts;
@@ -103,9 +105,9 @@ final class HealthGates {
   }
 
   /** The result of a {@code wait until}, {@code require} or {@code ensure}. */
-  void asked(Expression condition, boolean holds, Frame frame) {
-    new DownNodes(frame).checked(condition, holds);
-    asked(condition, holds, holds, frame);
+  void asked(Statement check, boolean holds, Frame frame) {
+    new DownNodes(frame).checked(check, holds);
+    asked(ClosingChecks.condition(check).orElseThrow(), holds, holds, frame);
   }
 
   private void asked(Expression condition, boolean holds, boolean hasHeld, Frame frame) {

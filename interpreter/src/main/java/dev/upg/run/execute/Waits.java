@@ -22,7 +22,7 @@ record Waits(Ledger ledger, HealthGates gates, RepeatPolicy repeatPolicy) {
     // Who was asked meanwhile has taken nothing of the wait's time.
     var polling = first.hasFailed() ? new Polling(wait, frame) : first;
     boolean held = poll(polling, wait, frame);
-    gates.asked(wait.condition(), held, frame);
+    gates.asked(wait, held, frame);
     if (polling.returned().isPresent()) {
       return polling.returned();
     }

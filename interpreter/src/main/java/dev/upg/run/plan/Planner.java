@@ -17,7 +17,6 @@ import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Site;
 import dev.upg.run.eval.Calls;
 import dev.upg.run.eval.Caption;
-import dev.upg.run.eval.ClosingChecks;
 import dev.upg.run.eval.Context;
 import dev.upg.run.eval.DownNodes;
 import dev.upg.run.eval.Environment;
@@ -107,7 +106,7 @@ final class Planner implements Interpreter {
       if (returned.isPresent()) {
         return returned;
       }
-      ClosingChecks.condition(statement).ifPresent(check -> new DownNodes(at).checked(check, true));
+      new DownNodes(at).checked(statement, true);
       frame.sampled(statement);
     }
     return Optional.empty();

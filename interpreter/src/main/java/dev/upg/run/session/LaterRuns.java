@@ -1,7 +1,9 @@
 package dev.upg.run.session;
 
+import dev.upg.run.eval.DownNodes;
 import dev.upg.run.event.ClusterStatus.State;
 import dev.upg.run.history.RunRecord;
+import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
 import java.io.IOException;
@@ -36,8 +38,7 @@ public record LaterRuns(RunRecord undone, List<RunRecord> runs) {
   /** The nodes that the run or one of its rollbacks may have left down, unless a later rollback has finished them. */
   public List<String> mayBeDown() {
     var down = new LinkedHashSet<String>();
-    var rollbacks = runs.stream().filter(run -> run.rollsBack().equals(Optional.of(undone.folder().name())));
-    Stream.concat(Stream.of(undone), rollbacks).flatMap(run -> run.status().nodes().stream()).forEach(node -> {
+    Stream.concat(Stream.of(undone), rollbacks()).flatMap(run -> run.status().nodes().stream()).forEach(node -> {
       if (node.state() == State.MAY_BE_DOWN) {
         down.add(node.name());
       } else if (node.state() == State.DONE && !node.unchanged()) {
@@ -45,6 +46,19 @@ public record LaterRuns(RunRecord undone, List<RunRecord> runs) {
       }
     });
     return List.copyOf(down);
+  }
+
+  /** The nodes that may have been down, and that a rollback has changed without finding them up. */
+  public List<String> unchecked() throws IOException {
+    var entries = new ArrayList<Entry>();
+    for (var rollback : rollbacks().toList()) {
+      entries.addAll(rollback.folder().contents().entries());
+    }
+    return DownNodes.unchecked(entries);
+  }
+
+  private Stream<RunRecord> rollbacks() {
+    return runs.stream().filter(run -> run.rollsBack().equals(Optional.of(undone.folder().name())));
   }
 
   /** Why the run can't be rolled back any more: another has finalized an upgrade with one of its nodes in the inventory. */

@@ -2,6 +2,7 @@ package dev.upg.run.session;
 
 import dev.upg.run.bind.Bound;
 import dev.upg.run.execute.GroupLoops;
+import dev.upg.run.eval.InnerLoops;
 import dev.upg.run.history.History;
 import dev.upg.run.history.RemainingNodes;
 import dev.upg.run.history.RunRecord;
@@ -41,6 +42,7 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
     new Sources(RunIdentity.files(bound)).write(folder, 0);
     var facts = new LinkedHashMap<>(request.facts());
     request.rollsBack().map(RolledBack::facts).ifPresent(facts::putAll);
+    facts.put(InnerLoops.FACT, "whole");
     GroupLoops.of(bound.program()).forEach((place, group) -> facts.put(RemainingNodes.FACT + place, group));
     if (request.store().isShared()) {
       facts.put(RunRecord.CLUSTER, request.store().cluster().orElseGet(() -> describeCluster(bound)));

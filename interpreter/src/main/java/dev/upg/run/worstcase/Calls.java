@@ -100,7 +100,9 @@ final class Calls {
     if (function.qualifiedName().equals("service.is_selected")) {
       return Evaluated.at(analysis.limited.isSelected(arguments.getFirst()).orElseGet(() -> Texts.unknown(at)));
     }
-    return new Evaluated(computed(function, arguments).orElseGet(() -> Texts.unknown(at)), time);
+    return new Evaluated(computed(function, arguments).orElseGet(() -> function.qualifiedName().equals("list.distinct")
+        ? analysis.limited.madeOf(arguments, at)
+        : Texts.unknown(at)), time);
   }
 
   private Evaluated withEachItem(CheckedFunction function, AbstractValue.Listed list, AbstractValue each, Span at,
@@ -109,6 +111,7 @@ final class Calls {
     var value = switch (function.qualifiedName()) {
       case "list.map" -> new AbstractValue.Listed(list.count(), one.value());
       case "list.where" -> analysis.limited.filtered(list, item -> apply(each, List.of(item), at, around).value(), at);
+      case "list.flat_map" -> analysis.limited.madeOf(List.of(one.value()), at);
       case "list.sort_by" -> list;
       default -> Texts.unknown(at);
     };

@@ -246,9 +246,13 @@ record Expressions(Analysis analysis) {
     return AbstractValue.either(AbstractValue.oneOf(present(possible)), right);
   }
 
-  private static AbstractValue computed(Expression.Binary binary, AbstractValue left, AbstractValue right) {
+  private AbstractValue computed(Expression.Binary binary, AbstractValue left, AbstractValue right) {
     if (left instanceof AbstractValue.Unknown || right instanceof AbstractValue.Unknown) {
       return left instanceof AbstractValue.Unknown ? left : right;
+    }
+    if (binary.operator() == BinaryOperator.ADD
+        && (left instanceof AbstractValue.Listed || right instanceof AbstractValue.Listed)) {
+      return analysis.limited.madeOf(List.of(left, right), binary.span());
     }
     if (isLarge(left) || isLarge(right)) {
       return Texts.unknown(binary.span());

@@ -4,12 +4,15 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.eval.InnerLoops;
 import dev.upg.run.eval.LoopItems;
+import dev.upg.run.eval.LoopRole;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,11 +30,15 @@ final class LimitedLoops {
    */
   private record Candidate(AbstractValue item, Value nodes) {}
 
-  private record Cut(Foreach loop, Set<String> nodes) {}
+  private record Cut(Foreach loop, List<Value> items) {}
 
   private final Analysis analysis;
   private final Optional<Bound> limited;
-  private final Map<Span, Cut> cuts = new LinkedHashMap<>();
+  private final List<Cut> cuts = new ArrayList<>();
+  /** By the block around them, the loops that the limit empties though they serve others. */
+  private final Map<Span, List<Cut>> emptied = new LinkedHashMap<>();
+  /** The blocks in which a loop still changes nodes. */
+  private final Set<Span> active = new HashSet<>();
 
   /** @param limited empty without a limit */
   LimitedLoops(Analysis analysis, Optional<Bound> limited) {
@@ -40,14 +47,21 @@ final class LimitedLoops {
   }
 
   List<Diagnostic> refusals(Set<String> givenUp) {
-    var refusals = new ArrayList<Diagnostic>();
-    for (var cut : cuts.values()) {
-      var skipped = cut.nodes().stream().filter(node -> !givenUp.contains(node)).toList();
-      if (!skipped.isEmpty()) {
-        refusals.add(InnerLoops.refusal(cut.loop(), skipped, limited.orElseThrow()));
-      }
+    var all = new ArrayList<>(cuts);
+    emptied.entrySet().stream().filter(block -> active.contains(block.getKey()))
+        .forEach(block -> all.addAll(block.getValue()));
+    var skipped = new LinkedHashMap<Foreach, Set<String>>();
+    for (var cut : all) {
+      cut.items().stream().flatMap(item -> item.nodes().stream()).map(Value.NodeRef::name)
+          .filter(node -> !givenUp.contains(node))
+          .forEach(node -> skipped.computeIfAbsent(cut.loop(), any -> new LinkedHashSet<>()).add(node));
     }
-    return refusals;
+    return skipped.entrySet().stream()
+        .map(loop -> InnerLoops.refusal(loop.getKey(), loop.getValue(), limited.orElseThrow())).toList();
+  }
+
+  Place inBodyOf(Statement block, Place place) {
+    return limited.isEmpty() || place.module().isLibrary() ? place : place.inBodyOf(block.span());
   }
 
   boolean takes(Foreach loop, Value item, Place place) {
@@ -57,7 +71,8 @@ final class LimitedLoops {
     var bound = limited.get();
     return mustBeWhole(loop, place)
         ? !item.nodes().stream().allMatch(bound::isWithheld)
-        : item.nodes().stream().anyMatch(bound::isInLimit);
+        : item.nodes().stream().anyMatch(bound::isInLimit)
+            || InnerLoops.isKeptByRollback(loop, item, place.module(), bound);
   }
 
   private static boolean mustBeWhole(Foreach loop, Place place) {
@@ -77,17 +92,25 @@ final class LimitedLoops {
     var all = list.asList(any -> true).item();
     var candidates = candidates(all);
     if (candidates.isEmpty()) {
+      noteActive(loop, place);
       return place.with(variable, item).within(holdsNodes(all) ? Place.Work.UNKNOWN : Place.Work.OWN);
     }
     var taken = new ArrayList<Candidate>();
+    var skipped = new ArrayList<Value>();
     for (var candidate : candidates.get()) {
       boolean isTaken = takes(loop, candidate.nodes(), place);
       if (isTaken && mayBeWanted(loop, candidate, place)) {
         taken.add(candidate);
-      } else if (!isTaken && mustBeWhole(loop, place) && mayBeWanted(loop, candidate, place)) {
-        var cut = cuts.computeIfAbsent(loop.span(), any -> new Cut(loop, new LinkedHashSet<>()));
-        candidate.nodes().nodes().forEach(node -> cut.nodes().add(node.name()));
+      } else if (!isTaken && !LoopItems.isOfLibrary(loop) && mayBeWanted(loop, candidate, place)) {
+        skipped.add(candidate.nodes());
       }
+    }
+    if (mustBeWhole(loop, place)) {
+      cuts.add(new Cut(loop, skipped));
+    } else if (taken.isEmpty()) {
+      noteEmptied(new Cut(loop, skipped), place);
+    } else if (taken.stream().anyMatch(one -> !one.nodes().nodes().isEmpty())) {
+      noteActive(loop, place);
     }
     if (taken.isEmpty()) {
       return place.with(variable, item).within(Place.Work.UNKNOWN);
@@ -95,6 +118,28 @@ final class LimitedLoops {
     boolean areTurns = taken.stream()
         .allMatch(one -> one.nodes().nodes().stream().map(Value.NodeRef::name).distinct().count() == 1);
     return place.with(variable, either(taken)).within(areTurns ? Place.Work.OTHER : Place.Work.OWN);
+  }
+
+  private void noteActive(Foreach loop, Place place) {
+    blockOf(place).filter(block -> !active.contains(block) && LoopRole.of(loop, place.module()) != LoopRole.READS)
+        .ifPresent(active::add);
+  }
+
+  private void noteEmptied(Cut cut, Place place) {
+    blockOf(place).filter(any -> !cut.items().isEmpty() && servesOthers(cut.loop(), place))
+        .ifPresent(block -> emptied.computeIfAbsent(block, any -> new ArrayList<>()).add(cut));
+  }
+
+  private static Optional<Span> blockOf(Place place) {
+    return place.around().block().filter(any -> place.around().work() == Place.Work.OWN);
+  }
+
+  private static boolean servesOthers(Foreach loop, Place place) {
+    return switch (LoopRole.of(loop, place.module())) {
+      case READS, ROLLS -> false;
+      case UNCLEAR -> LoopRole.isPaired(loop, place.module());
+      case SUPPORTS -> true;
+    };
   }
 
   private boolean mayBeWanted(Foreach loop, Candidate candidate, Place place) {
@@ -107,6 +152,22 @@ final class LimitedLoops {
     return limited.filter(any -> !at.file().name().startsWith(Library.PREFIX)).flatMap(any -> candidates(list.item()))
         .map(all -> all.stream().filter(one -> mayHold(test.apply(one.item()))).toList())
         .map(kept -> new AbstractValue.Listed(list.count(), either(kept))).orElse(list);
+  }
+
+  /** A list that only the run can compute from the items of these. Under a limit, it matters which nodes it may have. */
+  AbstractValue madeOf(List<AbstractValue> lists, Span at) {
+    var unknown = Texts.unknown(at);
+    boolean areLists = lists.stream().allMatch(LimitedLoops::isList);
+    if (limited.isEmpty() || at.file().name().startsWith(Library.PREFIX) || !areLists) {
+      return unknown;
+    }
+    var item = AbstractValue.either(lists.stream().map(list -> list.asList(any -> true).item()).toList());
+    return holdsNodes(item) ? new AbstractValue.Listed(unknown.asList(any -> true).count(), item) : unknown;
+  }
+
+  private static boolean isList(AbstractValue value) {
+    return value instanceof AbstractValue.Listed || (value instanceof AbstractValue.Known known
+        && known.possible().values().stream().allMatch(Value.Items.class::isInstance));
   }
 
   /** Empty if only the run can tell. */

@@ -1,12 +1,14 @@
 package dev.upg.run.worstcase;
 
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.source.Span;
 import dev.upg.run.effect.Limits;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Where in the program the analysis stands.
@@ -29,9 +31,10 @@ record Place(CheckedModule module, Map<String, AbstractValue> names, List<Abstra
    *
    * @param inLook whether a wait asks this, whose time cuts probes short
    * @param guards how long it takes to ask all guards again before a change
+   * @param block under a limit: the outermost {@code with} or loop whose body this is in
    */
-  record Around(boolean inLook, TimeBound guards, Work work) {
-    static final Around NOTHING = new Around(false, TimeBound.ZERO, Work.OWN);
+  record Around(boolean inLook, TimeBound guards, Work work, Optional<Span> block) {
+    static final Around NOTHING = new Around(false, TimeBound.ZERO, Work.OWN, Optional.empty());
 
     /** A wait counts its own time, so a probe in its condition adds only what it may overrun. */
     TimeBound probe(TimeBound timeout) {
@@ -56,21 +59,25 @@ record Place(CheckedModule module, Map<String, AbstractValue> names, List<Abstra
   }
 
   Place inLook() {
-    return in(new Around(true, around.guards, around.work));
+    return in(new Around(true, around.guards, around.work, around.block));
   }
 
   /** What puts things back: a wait around it doesn't cut it short. */
   Place shielded() {
-    return in(new Around(false, around.guards, around.work));
+    return in(new Around(false, around.guards, around.work, around.block));
   }
 
   Place guarded(TimeBound check) {
-    return in(new Around(around.inLook, around.guards.plus(check), around.work));
+    return in(new Around(around.inLook, around.guards.plus(check), around.work, around.block));
   }
 
   /** What the run may never reach stays so. */
   Place within(Work work) {
-    return around.work.compareTo(work) >= 0 ? this : in(new Around(around.inLook, around.guards, work));
+    return around.work.compareTo(work) >= 0 ? this : in(new Around(around.inLook, around.guards, work, around.block));
+  }
+
+  Place inBodyOf(Span block) {
+    return in(new Around(around.inLook, around.guards, around.work, around.block.or(() -> Optional.of(block))));
   }
 
   private Place in(Around other) {

@@ -79,7 +79,7 @@ record Statements(Analysis analysis) {
     var asked = items.time().plus(each.times(list.count())).plus(expressions.time(loop.stopAfter(), place));
     long before = analysis.failures();
     loop.stopAfter().ifPresent(count -> analysis.mayFail(expressions.evaluate(count, place).value()));
-    var body = run(loop.body(), one);
+    var body = run(loop.body(), analysis.limited.inBodyOf(loop, one));
     if (loop.hasSlots()) {
       var limit = loop.parallel().map(size -> expressions.evaluate(size, place));
       // Keys, lists, an order and failed nodes can each leave room for only one item.
@@ -134,7 +134,7 @@ record Statements(Analysis analysis) {
 
   private TimeBound with(Statement.With with, int index, Place place) {
     if (index == with.scopes().size()) {
-      return run(with.body(), place);
+      return run(with.body(), analysis.limited.inBodyOf(with, place));
     }
     var call = (Expression.Call) with.scopes().get(index);
     var resolution = place.module().resolution(call);

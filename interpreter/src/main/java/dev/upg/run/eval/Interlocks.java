@@ -1,0 +1,61 @@
+package dev.upg.run.eval;
+
+import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.check.Mark;
+import dev.upg.language.library.Library;
+import dev.upg.language.meaning.Term;
+import dev.upg.language.source.Span;
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Node;
+import dev.upg.run.eval.Frame.Turn;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Where a playbook calls functions that are marked {@code @interlock}.
+ *
+ * @param functions empty if it calls none
+ * @param loops the user's loops that call one, directly or not
+ */
+public record Interlocks(List<CheckedFunction> functions, Set<Span> loops) {
+  static Interlocks of(CheckedProgram program) {
+    var playbook = program.module();
+    if (program.unit().statements().stream().noneMatch(statement -> callsOne(statement, playbook))) {
+      return new Interlocks(List.of(), Set.of());
+    }
+    var loops = playbook.reachableModules().stream().filter(module -> !module.isLibrary())
+        .flatMap(module -> Children.all(module.unit(), Foreach.class).stream()
+            .filter(loop -> callsOne(loop.body(), module)))
+        .map(Foreach::span).collect(Collectors.toSet());
+    return new Interlocks(playbook.reachableFunctions().filter(Interlocks::isOne).toList(), loops);
+  }
+
+  private static boolean callsOne(Node code, CheckedModule module) {
+    return Term.of(code, module).reaches(Interlocks::isOne);
+  }
+
+  static boolean isOne(CheckedFunction function) {
+    return function.marks().has(Mark.Kind.INTERLOCK);
+  }
+
+  boolean exist() {
+    return !functions.isEmpty();
+  }
+
+  /** Whether the change at this place is made in one of them. */
+  boolean surround(Span at, Frame frame) {
+    var calls = frame.place().calls();
+    return functions.stream().anyMatch(
+        function -> function.declaration().span().contains(at) || calls.contains(function.signature().name()));
+  }
+
+  /** Whether the library makes this change as part of a procedure that has its interlock. It knows itself which steps need one. */
+  boolean coverLibrary(Span at, List<Turn> turns) {
+    return exist() && at.file().name().startsWith(Library.PREFIX) && turns.stream().limit(1).map(Turn::loop)
+        .allMatch(loop -> LoopItems.isOfLibrary(loop) || loops.contains(loop.span()));
+  }
+}
