@@ -143,7 +143,8 @@ final class ChangedPartsTest {
 
   /** The seconds of each job. */
   private static Map<String, Integer> picked(String... paths) throws Exception {
-    var result = REPOSITORY.run("sh", "-c", "echo \"$0\" | .ci/parts | .ci/pick 2> /dev/null", String.join("\n", paths));
+    var result = REPOSITORY.run("sh", "-c", "echo \"$0\" | .ci/parts | .ci/pick 2> /dev/null",
+        String.join("\n", paths));
     assertEquals(0, result.code(), result.output());
     return result.output().lines().map(line -> line.split(" ", -1))
         .collect(Collectors.toMap(words -> words[0], words -> Integer.valueOf(words[1])));

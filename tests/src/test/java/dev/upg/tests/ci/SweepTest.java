@@ -143,7 +143,8 @@ final class SweepTest {
     while (!Files.exists(folder.resolve("target/serving"))) {
       assertFalse(sweep.waitFor(50, TimeUnit.MILLISECONDS));
     }
-    assertEquals(2, project.run(".ci/sweep", "long").code(), "a second sweep would rebuild the classes under the first");
+    assertEquals(2, project.run(".ci/sweep", "long").code(),
+        "a second sweep would rebuild the classes under the first");
     var processes = sweep.descendants().toList();
     assertTrue(processes.stream().anyMatch(process -> process.info().commandLine().orElse("").endsWith("bin/server")));
 

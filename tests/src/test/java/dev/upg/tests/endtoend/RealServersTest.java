@@ -154,7 +154,8 @@ class RealServersTest {
     }
     var end = upg.expect(0, command);
     if (test.has(Scenario.DOWN)) {
-      assertEquals(Optional.of(second), FIRST_NODE.matcher(end).results().map(match -> match.group(1)).findFirst(), end);
+      assertEquals(Optional.of(second), FIRST_NODE.matcher(end).results().map(match -> match.group(1)).findFirst(),
+          end);
     }
     return output + end;
   }

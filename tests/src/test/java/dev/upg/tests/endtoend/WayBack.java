@@ -29,7 +29,8 @@ record WayBack(PracticeCluster cluster, Path playbook, Path folder, Upg upg) {
   void prove(Optional<String> wanted) throws Exception {
     var database = playbook.getParent().getFileName().toString();
     var position = wanted.orElse(
-        System.getProperty("position", POSITIONS.get(Math.floorMod(Seed.VALUE + database.hashCode(), POSITIONS.size()))));
+        System.getProperty("position",
+            POSITIONS.get(Math.floorMod(Seed.VALUE + database.hashCode(), POSITIONS.size()))));
     var control = cluster.control();
     var before = control.state();
     var options = options();
