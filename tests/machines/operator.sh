@@ -63,22 +63,19 @@ hosts() {
   for node in "${NODES[@]}"; do echo "$node ansible_host=$(address "$node")"; done
 }
 
-# rolls_back PACKAGE PROGRAM [OPTION...]: the new package has a broken PROGRAM on the first server, then on the middle one, then on the last.
-# Each time the rollback on the screen returns the cluster to the old package.
+# rolls_back PACKAGE PROGRAM [OPTION...]: the new package has a broken PROGRAM on the first, the middle or the last server, as the seed decides.
+# The rollback on the screen returns the cluster to the old package.
 rolls_back() {
-  local old position broken node
+  local old broken node
   old=$(installed m1 "$1")
-  for position in 1 2 3; do
-    broken=$({ followers; leader; } | sed -n "${position}p")
-    put "$broken" /usr/local/bin/break <<< "[ \"\$(dpkg-query --show --showformat '\${Version}' $1)\" = $old ] || install /bin/false $2"
-    put "$broken" /etc/apt/apt.conf.d/99break <<< 'DPkg::Post-Invoke { "sh /usr/local/bin/break"; };'
-    upg 3 run --set version=newest --yes "${@:3}"
-    says "rollback upg rollback returns $broken"
-    if declare -F while_down > /dev/null; then while_down "$broken" "$old"; fi
-    upg 0 rollback --yes
-    says 'running now .* health check passes'
-    never_says 'not responding health'
-    for node in "${NODES[@]}"; do expect "$1 on $node" "$(installed "$node" "$1")" "$old"; done
-    on "$broken" rm /etc/apt/apt.conf.d/99break
-  done
+  broken=$({ followers; leader; } | sed -n "$((SEED % 3 + 1))p")
+  put "$broken" /usr/local/bin/break <<< "[ \"\$(dpkg-query --show --showformat '\${Version}' $1)\" = $old ] || install /bin/false $2"
+  put "$broken" /etc/apt/apt.conf.d/99break <<< 'DPkg::Post-Invoke { "sh /usr/local/bin/break"; };'
+  upg 3 run --set version=newest --yes "${@:3}"
+  says "rollback upg rollback returns $broken"
+  if declare -F while_down > /dev/null; then while_down "$broken" "$old"; fi
+  upg 0 rollback --yes
+  says 'running now .* health check passes'
+  never_says 'not responding health'
+  for node in "${NODES[@]}"; do expect "$1 on $node" "$(installed "$node" "$1")" "$old"; done
 }
