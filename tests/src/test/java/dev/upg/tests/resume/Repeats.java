@@ -34,9 +34,19 @@ record Repeats(List<Request> rollbacks, List<Event.Note> reruns, Log log) {
         .filter(rollback -> rollback.node().equals(first.node()) && rollback.time() < first.time()
             && !rollback.items().equals(first.items()))
         .filter(rollback -> commands.stream().noneMatch(command -> isBetween(command, rollback, first)))
-        .anyMatch(rollback -> log.requests().stream().anyMatch(earlier -> earlier.time() < rollback.time()
-            && earlier.node().equals(first.node()) && !first.items().isEmpty()
-            && earlier.items().contains(first.items().getFirst())));
+        .anyMatch(rollback -> !first.items().isEmpty() && hadBegun(first.items().getFirst(), rollback));
+  }
+
+  /**
+   * Whether the item had begun to change the node when the rollback ended. Its next request may already have been on its way, and then upg can't know
+   * the order. That matters in a turn of that node.
+   */
+  private boolean hadBegun(String item, Request rollback) {
+    var node = rollback.node();
+    var own = log.requests().stream().filter(request -> request.items().contains(item)).toList();
+    return own.stream().anyMatch(earlier -> earlier.time() < rollback.time() && earlier.node().equals(node))
+        || (!rollback.items().contains(item) && own.stream().filter(later -> later.time() > rollback.time()).limit(1)
+            .anyMatch(next -> next.node().equals(node) && next.items().contains(node)));
   }
 
   /** Whether the operator agreed, between the two, to repeat this change. */

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The operator's yes excuses only the repeat that upg asked about. */
+/** The operator's yes excuses only the repeat that upg asked about, and a rollback only what it may have undone. */
 final class RepeatsTest {
   @ParameterizedTest(name = "{1}")
   @CsvSource(quoteCharacter = '"', textBlock = """
@@ -28,7 +28,26 @@ final class RepeatsTest {
     assertEquals(unexcused, Repeats.of(log).unexcused(log.requests()));
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, s5/n2/n1, false", "2, s5/n2/n1, true", "2, s5/n2, false"})
+  void onlyARequestThatMayHaveRunBesideARollbackMayBeRepeated(int unexcused, String key, boolean cameLater) {
+    var log = new Log();
+    send(log, "n1", "rescue", "s6/n1");
+    if (cameLater) {
+      send(log, "n2", "work", "s4/n2");
+    }
+    send(log, "n1", "work", key);
+    log.note(Event.Topic.COMMAND, "upg resume");
+    send(log, "n1", "work", key);
+    var repeated = log.requests().stream().filter(request -> request.key().equals(key)).toList();
+    assertEquals(unexcused, Repeats.of(log).unexcused(repeated));
+  }
+
   private static void work(Log log) {
-    log.add(time -> new Event.Request(time, "n1", "work", "s2", "", false, Event.Outcome.APPLIED, Set.of(), Set.of()));
+    send(log, "n1", "work", "s2");
+  }
+
+  private static void send(Log log, String node, String verb, String key) {
+    log.add(time -> new Event.Request(time, node, verb, key, "", false, Event.Outcome.APPLIED, Set.of(), Set.of()));
   }
 }
