@@ -159,7 +159,7 @@ final class Oracle {
           : hasSecret ? Cluster.PASSWORD : "");
       // Work that starts over reads the file that it has cleared.
       case "write" -> value.equals(Node.originalFile(request.node(), hasSecret))
-          || (value.equals(Node.CLEARED) && Repeats.of(log).mayHaveReadAgain(request));
+          || (value.equals(Node.CLEARED) && Repeats.of(log).mayHaveReadAgain(request, isInAction(request)));
       case "upload" -> log.first(Topic.COMMAND, "--accept-changes").isPresent() || requests.stream()
           .noneMatch(other -> other.verb().equals("upload") && other.isApplied() && !other.value().equals(value));
       default -> true;
@@ -167,6 +167,11 @@ final class Oracle {
     if (!isRight) {
       throw new Violation("same requests: wrong value for " + request.verb(), request.text());
     }
+  }
+
+  private boolean isInAction(Request request) {
+    return scenario.playbook().all().filter(one -> one.kind() == Statement.Kind.CALL).flatMap(Statement::all)
+        .anyMatch(one -> one.id() == request.statement());
   }
 
   private void checkRunning() {

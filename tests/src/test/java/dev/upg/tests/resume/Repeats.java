@@ -55,10 +55,10 @@ record Repeats(List<Request> rollbacks, List<Event.Note> reruns, Log log) {
         .anyMatch(yes -> isBetween(yes, one, other) && isAbout(yes.text(), change, change.verb()));
   }
 
-  /** Whether the value of this {@code write} may have been read a second time. */
-  boolean mayHaveReadAgain(Request write) {
-    return !reruns.isEmpty() || !rollbacks.isEmpty()
-        || log.notes(Event.Topic.YES).stream().anyMatch(yes -> isAbout(yes.text(), write, "take"));
+  /** Whether the value of this {@code write} may have been read a second time. In an action, a repeat of the {@code clear} probes again. */
+  boolean mayHaveReadAgain(Request write, boolean isInAction) {
+    return !reruns.isEmpty() || !rollbacks.isEmpty() || log.notes(Event.Topic.YES).stream()
+        .anyMatch(yes -> isAbout(yes.text(), write, "take") || (isInAction && isAbout(yes.text(), write, "clear")));
   }
 
   /** A question names one command on its node, or a replaced machine, whose work starts over. */
