@@ -6,6 +6,7 @@ import static dev.upg.cli.StoredCluster.runName;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.upg.Gate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No rollback passes the {@code finalize} of a module that implements {@code rolling}. */
+@Gate
 final class FinalizedTest {
   private static final String MODULE = """
       module kv

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.run.journal.RunFolder;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Gate
 final class ReadOnlyRunTest extends ServersInFolders {
   private static final String[] CHECK = {"run", "check.upg", "-i", "hosts.ini"};
   private static final String UPGRADE = """

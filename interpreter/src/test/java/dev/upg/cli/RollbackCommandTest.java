@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code upg rollback}, what offers it, and what it takes from the run that it undoes. */
+@Gate
 @Timeout(300)
 @Execution(ExecutionMode.CONCURRENT)
 final class RollbackCommandTest {
@@ -262,7 +263,6 @@ final class RollbackCommandTest {
     assertEnds(session.run("show", run), 0, "taken over");
   }
 
-  @Gate
   @Test
   void anotherMachineRollsBackARunInAStore() throws IOException {
     var url = PostgresServer.shared().newDatabase().url();

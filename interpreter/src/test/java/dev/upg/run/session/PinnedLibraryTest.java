@@ -2,6 +2,7 @@ package dev.upg.run.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.Gate;
 import dev.upg.language.check.BuiltInModules;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.library.Library;
@@ -29,6 +30,7 @@ class PinnedLibraryTest {
     return PinnedLibrary.RELEASES;
   }
 
+  @Gate
   @ParameterizedTest
   @MethodSource("releases")
   void aReleasedLibraryStillCompilesAndItsNativesKeepTheirParameters(String release, @TempDir Path folder)

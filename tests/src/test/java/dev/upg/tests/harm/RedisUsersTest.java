@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.upg.Gate;
 import dev.upg.cli.Session;
 import dev.upg.practice.FreePorts;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which ACL users a restart would lose, on a real Redis server. */
+@Gate
 class RedisUsersTest {
   /** Redis lists each of these in other words. */
   private static final String USERS = """

@@ -2,6 +2,7 @@ package dev.upg.tests.library;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.Gate;
 import dev.upg.Sample;
 import dev.upg.Sampled;
 import dev.upg.cases.CaseFile;
@@ -43,6 +44,7 @@ final class FailedProbesTest {
     }
   }
 
+  @Gate
   @Sampled
   @TestFactory
   Stream<DynamicTest> cases() throws IOException {

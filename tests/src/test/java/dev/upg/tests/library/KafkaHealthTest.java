@@ -150,6 +150,7 @@ class KafkaHealthTest {
         kafka.findings(UNREADY));
   }
 
+  @Gate
   @Test
   void theElectionReportsAPartitionThatCannotMove() throws IOException {
     kafka.prints("topics", HEALTHY.replace("Leader: 4", "Leader: 5"));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Random;
 
 /** Module {@code package} with real archives, files and shells of this machine. */
+@Gate
 @Timeout(120)
 class PackageTest {
   private static final String REPLACE = "package.replace(here, archive, into: into, carry: [\"etc/the config.ini\"], keep: 2)";

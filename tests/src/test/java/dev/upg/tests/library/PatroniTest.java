@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.upg.Gate;
 import dev.upg.Golden;
 import dev.upg.Thorough;
 import dev.upg.cases.ListJournal;
@@ -66,6 +67,7 @@ class PatroniTest {
     servers.forEach(server -> server.stop(0));
   }
 
+  @Gate
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       pg-1    | primary      | master    | ''
