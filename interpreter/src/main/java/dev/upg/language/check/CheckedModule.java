@@ -325,6 +325,14 @@ public final class CheckedModule {
     return calls;
   }
 
+  /** In an interface: whether the file that implements it declares this member, and takes this parameter of it. */
+  public boolean declares(String member, Optional<String> parameter) {
+    var declared = functions().get(member);
+    var own = declared == null ? null : bound().get(declared);
+    return own != null && parameter.map(CallChecker.parameterNames(declared.signature())::indexOf)
+        .map(own.sources()::contains).orElse(true);
+  }
+
   @Override
   public String toString() {
     return name;

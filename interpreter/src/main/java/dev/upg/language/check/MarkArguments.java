@@ -4,6 +4,7 @@ import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.type.Signature;
 import dev.upg.language.type.Type.RecordOf;
+import dev.upg.language.type.Type.Simple;
 import dev.upg.language.value.Quantities;
 import dev.upg.language.value.Version;
 import java.util.Optional;
@@ -18,15 +19,16 @@ import java.util.stream.Stream;
 record MarkArguments(CheckedFunction function, Marks written) {
   private static final int MANY = Integer.MAX_VALUE;
 
-  private enum Type { NODE, FUNCTION, STEP, NEED, DURATION, PARAMETER, FIELD, VERSION, TEXT }
+  private enum Type { NODE, FUNCTION, CHECK, STEP, NEED, DURATION, PARAMETER, FIELD, VERSION, TEXT }
 
   /** @param rest the type of every argument after the first */
   private record Form(String usage, int least, int most, Type first, Type rest) {}
 
   private static Form form(Mark.Kind kind) {
     return switch (kind) {
-      case DISRUPTS, STARTS, DRAINS, FINALIZES, DESTROYS, CLUSTER, INTERLOCK, HARMFUL, DUE, SHARDED, STATUS, INTERNAL ->
+      case DISRUPTS, STARTS, DRAINS, FINALIZES, DESTROYS, CLUSTER, HARMFUL, DUE, SHARDED, STATUS, INTERNAL ->
         new Form("", 0, 0, Type.TEXT, Type.TEXT);
+      case INTERLOCK -> new Form(" [PROBE[, PROBE]]", 0, 2, Type.CHECK, Type.CHECK);
       case ROLLBACK -> new Form(" PLAYBOOK", 0, MANY, Type.TEXT, Type.TEXT);
       case GATE -> new Form(" [node]", 0, 1, Type.NODE, Type.NODE);
       case COVERS -> new Form(" PARAMETER[.FIELD], …", 1, MANY, Type.FIELD, Type.FIELD);
@@ -94,11 +96,20 @@ record MarkArguments(CheckedFunction function, Marks written) {
           : Optional.of("needs `@gate` on the same function");
       case STEP -> among(Stream.of(Mark.Step.values()).map(Mark.Step::word), word, "not a step of a rolling change");
       case NEED -> Mark.Step.named(word).isPresent() ? Optional.empty() : problem(Type.FUNCTION, word);
+      case CHECK -> among(
+          function.module().functions().values().stream().map(CheckedFunction::signature).filter(this::canRepeatCheck)
+              .map(Signature::name),
+          word, "expected a probe of this module with the same parameters and no result");
       case FUNCTION -> among(Stream.concat(Stream.of(function.module()), function.module().uses().values().stream())
           .flatMap(module -> Stream.concat(module.functions().keySet().stream(), module.exports().keySet().stream())),
           word,
           "not defined in this module or any module it uses");
     };
+  }
+
+  private boolean canRepeatCheck(Signature other) {
+    return other.kind() == Signature.Kind.PROBE && other.result() == Simple.NOTHING
+        && other.parameters().equals(function.signature().parameters());
   }
 
   private Stream<String> coverable() {

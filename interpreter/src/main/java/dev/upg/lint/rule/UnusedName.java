@@ -49,7 +49,7 @@ final class UnusedName {
     // Other files may use a module's public names.
     Stream.concat(unit.declarations().stream(), unit.groups().stream())
         .filter(one -> at.program().isPresent() || one.name().text().startsWith("_"))
-        .filter(one -> !uses.all.contains(one.name().text()) && !isStatus(one, at))
+        .filter(one -> !uses.all.contains(one.name().text()) && !isStatus(one, at) && !repeatsCheck(one, at))
         .forEach(one -> report(one.name(), kind(one), List.of(), at));
     if (unit instanceof SourceUnit.Playbook playbook) {
       var unused = uses.unusedIn(playbook);
@@ -64,6 +64,13 @@ final class UnusedName {
   private static boolean isStatus(Declaration declaration, Place at) {
     return at.module().function(declaration.name().text()).filter(function -> function.marks().has(Mark.Kind.STATUS))
         .isPresent();
+  }
+
+  /** upg itself calls a probe that an {@code @interlock} names, with all the parameters of that function. */
+  private static boolean repeatsCheck(Declaration declaration, Place at) {
+    return at.module().functions().values().stream()
+        .flatMap(function -> function.marks().get(Mark.Kind.INTERLOCK).stream())
+        .anyMatch(mark -> mark.words().contains(declaration.name().text()));
   }
 
   private static void report(Name name, String kind, List<Edit> fix, Place at) {
@@ -119,7 +126,8 @@ final class UnusedName {
       return Map.of();
     }
     // What a module offers to others may take what it doesn't need yet.
-    if (body instanceof Declaration one && (at.program().isPresent() || one.name().text().startsWith("_"))) {
+    if (body instanceof Declaration one && (at.program().isPresent() || one.name().text().startsWith("_"))
+        && !repeatsCheck(one, at)) {
       CheckedFunction.parametersOf(one).forEach(parameter -> declared.put(parameter.name(), List.of()));
     }
     parts(body).forEach(part -> Children.walk(part, node -> {

@@ -33,6 +33,8 @@ final class CoreNatives {
     natives.put("time.seconds", call -> new Value.Int(call.duration(0).toSeconds()));
     natives.put("time.of_milliseconds", call -> new Value.Time(Duration.ofMillis(call.integer(0))));
     natives.put("time.now", call -> new Value.Time(Duration.ofMillis(call.now().toEpochMilli())));
+    natives.put("service.declares",
+        call -> Value.bool(call.declares(call.text(0), call.optional(1).map(Value::show))));
     natives.put("time.refresh", NativeCall::discardAnswers);
     natives.put("time.timestamp", call -> Value.text(Instant.ofEpochMilli(milliseconds(call).value()).toString()));
     natives.put("map.keys", call -> new Value.Items(entries(call).keySet().stream().toList()));

@@ -82,6 +82,7 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     if (isCommand) {
       site.guards().forEach(Site.Guard::ask);
     }
+    site.checkLast(effect, at);
     var accept = effect.accept().stream().map(String::valueOf).toList();
     var attempt = new Attempt(run.ledger(), key, node.name(), run.hosts().address(node), isCommand, job -> {
       beforeChange.accept(node, at);

@@ -41,6 +41,9 @@ public interface Site {
   /** Fails if a rollback must not make this change yet. */
   void admit(Effect<?> change, Span at);
 
+  /** Fails if the check of an interlock before this change is out of date, and no longer passes. */
+  void checkLast(Effect<?> change, Span at);
+
   /** A change here has failed. */
   void changeFailed();
 

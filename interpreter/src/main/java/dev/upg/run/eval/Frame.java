@@ -265,6 +265,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
   /** Waits. No answer from before is used afterwards. */
   public void sleep(Duration duration) {
     asking().ifPresent(Asking::beforeSleep);
+    context.interpreter().beforeSleep(this);
     stopping().sleep(duration, this);
   }
 
@@ -329,6 +330,11 @@ public record Frame(Context context, CheckedModule module, Environment environme
   @Override
   public void admit(dev.upg.run.effect.Effect<?> change, Span at) {
     new DownNodes(this).admit(change.node(), () -> meaning(at, change::programs), at);
+  }
+
+  @Override
+  public void checkLast(dev.upg.run.effect.Effect<?> change, Span at) {
+    context.interpreter().beforeChange(this, () -> meaning(at, change::programs));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.upg.run.eval;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
@@ -44,4 +45,14 @@ public interface Interpreter {
 
   /** The value of a name is used. */
   default void used(String name, Environment names) {}
+
+  /** A change is about to be sent from here. */
+  default void beforeChange(Frame frame, Supplier<ChangeMeaning> meaning) {
+    // Only a run sends changes.
+  }
+
+  /** Time is about to pass here. */
+  default void beforeSleep(Frame frame) {
+    // Only a run has checks that this outdates.
+  }
 }

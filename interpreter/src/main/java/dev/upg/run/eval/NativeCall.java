@@ -146,6 +146,11 @@ public final class NativeCall {
     return frame.ledger().state().hasSent(Place.ROOT);
   }
 
+  /** In an interface: whether its module declares this member, and takes this parameter of it. */
+  public boolean declares(String member, Optional<String> parameter) {
+    return frame.module().declares(member, parameter);
+  }
+
   public Value discardAnswers() {
     frame.discardAnswers();
     return Value.NOTHING;

@@ -3,6 +3,7 @@ package dev.upg.run.execute;
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Expression;
@@ -55,6 +56,7 @@ final class Executor implements Interpreter {
   private final Waits waits;
   private final Loops loops;
   private final Scopes scopes;
+  private final LastChecks lastChecks;
 
   Executor(Program program, RunServices run, Questions questions, HealthGates gates, Loops loops,
       Optional<FailurePolicy> onFailure) {
@@ -70,6 +72,7 @@ final class Executor implements Interpreter {
     this.repeatPolicy = new RepeatPolicy(ledger, questions, overrides);
     this.waits = new Waits(ledger, gates, repeatPolicy);
     this.scopes = new Scopes(ledger, reporter, run.clock(), questions.harmful());
+    this.lastChecks = new LastChecks(run, questions);
   }
 
   /** For conditions that are evaluated beside the run: nothing is changed there, and nobody is asked. */
@@ -93,7 +96,17 @@ final class Executor implements Interpreter {
   @Override
   public Value call(CheckedFunction function, List<Value> arguments, Expression.Call call, Frame frame,
       Supplier<Value> body) {
-    return gates.call(function, arguments, call, frame, body);
+    return lastChecks.call(function, arguments, call, frame, () -> gates.call(function, arguments, call, frame, body));
+  }
+
+  @Override
+  public void beforeChange(Frame frame, Supplier<ChangeMeaning> meaning) {
+    lastChecks.beforeChange(frame, meaning);
+  }
+
+  @Override
+  public void beforeSleep(Frame frame) {
+    lastChecks.beforeSleep(frame);
   }
 
   @Override
@@ -185,7 +198,7 @@ final class Executor implements Interpreter {
       return recorded.get().stream().findFirst().map(value -> Globals.current(value, frame));
     }
     boolean isOver = !(statement instanceof Statement.Pause) || !ledger.needsPauseAgain(frame.position());
-    if (hasEnd && ledger.isDone(frame.position()) && isOver) {
+    if (hasEnd && ledger.isDone(frame.position()) && isOver && !lastChecks.startsOver(statement, frame)) {
       if (statement instanceof WaitUntil wait) {
         gates.asked(wait, true, frame);
       }

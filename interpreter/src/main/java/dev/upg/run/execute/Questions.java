@@ -11,6 +11,7 @@ import dev.upg.run.journal.GivenAnswer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** What people are asked; the nodes of a batch wait for each other's answer. Who looks at the run meanwhile is told. Thread-safe. */
@@ -19,6 +20,7 @@ final class Questions {
   private final Reporter reporter;
   private final Operator operator;
   private final ReentrantLock oneAtATime = new ReentrantLock();
+  private final AtomicInteger prompts = new AtomicInteger();
   private final HarmfulScopes harmful = new HarmfulScopes();
   /** The answers and refusals from outside a harmful scope, until the run is back at their questions. */
   private final Map<String, Confirmation> answered = new ConcurrentHashMap<>();
@@ -98,6 +100,11 @@ final class Questions {
     }
   }
 
+  /** How often this process has waited for a person. */
+  int prompts() {
+    return prompts.get();
+  }
+
   HarmfulScopes harmful() {
     return harmful;
   }
@@ -123,6 +130,7 @@ final class Questions {
     try {
       return person.answer();
     } finally {
+      prompts.incrementAndGet();
       run.recent().discard();
       run.ledger().write(now -> new Entry.Moment(now, Entry.Moment.Kind.ANSWER, shown));
     }

@@ -271,6 +271,8 @@ public sealed interface Entry {
       STOPPING,
       /** A node has passed a check after a disruptive change. */
       UP,
+      /** The check of an interlock has just passed, for the nodes that it was given, one per line. */
+      LAST_CHECK,
       /** The nodes that a {@code where} has left out, one per line. */
       EXCLUDED,
       /** The result of the health check after a failure. */
