@@ -38,6 +38,11 @@ public record Question(boolean yes, Optional<TypedLine> person, List<String> app
   }
 
   @Override
+  public boolean hasTerminal() {
+    return person.isPresent();
+  }
+
+  @Override
   public boolean prompts() {
     return !yes && person.isPresent();
   }

@@ -22,6 +22,10 @@ final class NoteNatives {
     natives.put("service._is_first", call -> Value.bool(call.first(call.text(0), call.text(1)).equals(call.text(1))));
     natives.put("service.is_given_up", call -> Value.bool(call.isGivenUp(call.node(0))));
     natives.put("service._is_unfinished", call -> Value.bool(call.isUnfinished(call.node(0))));
+    natives.put("service.has_operator", call -> Value.bool(call.hasOperator(call.text(0))));
+    natives.put("service.is_confirmed", call -> Value.bool(call.isConfirmed(call.text(0))));
+    natives.put("service.undoes_run", call -> Value.bool(call.undoesRun()));
+    natives.put("service.is_postponed", call -> Value.bool(call.isPostponed(call.node(0))));
     natives.put("service.is_selected", call -> Value.bool(call.isSelected(call.node(0))));
   }
 

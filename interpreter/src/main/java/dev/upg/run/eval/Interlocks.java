@@ -10,6 +10,7 @@ import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
+import dev.upg.language.tree.WaitUntil;
 import dev.upg.run.eval.Frame.Turn;
 import java.util.List;
 import java.util.Set;
@@ -40,6 +41,16 @@ public record Interlocks(List<CheckedFunction> functions, Set<Span> loops) {
 
   static boolean isOne(CheckedFunction function) {
     return function.marks().has(Mark.Kind.INTERLOCK);
+  }
+
+  /** Whether this wait stands in a function whose {@code @interlock} names the probes that repeat its check. */
+  public static boolean isLastCheck(WaitUntil wait, CheckedModule module) {
+    return module.functions().values().stream().filter(function -> function.declaration().span().contains(wait.span()))
+        .anyMatch(function -> !probesOf(function).isEmpty());
+  }
+
+  public static List<String> probesOf(CheckedFunction function) {
+    return function.marks().get(Mark.Kind.INTERLOCK).map(Mark::words).orElse(List.of());
   }
 
   boolean exist() {

@@ -46,6 +46,16 @@ public interface Interpreter {
   /** The value of a name is used. */
   default void used(String name, Environment names) {}
 
+  /** Whether to ask a question of this name that an unattended run passes. A plan lists it. */
+  default boolean hasOperator(String question) {
+    return true;
+  }
+
+  /** Whether a question of this name has had a yes. */
+  default boolean isConfirmed(String question) {
+    return false;
+  }
+
   /** A change is about to be sent from here. */
   default void beforeChange(Frame frame, Supplier<ChangeMeaning> meaning) {
     // Only a run sends changes.

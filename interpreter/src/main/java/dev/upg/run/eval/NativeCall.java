@@ -151,6 +151,24 @@ public final class NativeCall {
     return frame.module().declares(member, parameter);
   }
 
+  public boolean hasOperator(String question) {
+    return frame.context().interpreter().hasOperator(question);
+  }
+
+  public boolean isConfirmed(String question) {
+    return frame.context().interpreter().isConfirmed(question);
+  }
+
+  /** Whether {@code upg rollback} has started this run. */
+  public boolean undoesRun() {
+    return frame.program().bound().undone().isPresent();
+  }
+
+  /** Whether a later run of the same rollback returns the node. */
+  public boolean isPostponed(Value.NodeRef node) {
+    return frame.program().bound().undone().filter(run -> run.postponed().contains(node.name())).isPresent();
+  }
+
   public Value discardAnswers() {
     frame.discardAnswers();
     return Value.NOTHING;

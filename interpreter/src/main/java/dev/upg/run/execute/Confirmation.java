@@ -20,6 +20,11 @@ public interface Confirmation {
     return true;
   }
 
+  /** Whether a person is there. */
+  default boolean hasTerminal() {
+    return false;
+  }
+
   /** There is no terminal and no {@code --yes}. */
   final class CannotAsk extends Exception {
     public CannotAsk(String message) {

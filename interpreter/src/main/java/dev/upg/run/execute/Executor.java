@@ -100,6 +100,16 @@ final class Executor implements Interpreter {
   }
 
   @Override
+  public boolean hasOperator(String question) {
+    return questions.hasOperator(question);
+  }
+
+  @Override
+  public boolean isConfirmed(String question) {
+    return questions.isConfirmed(question);
+  }
+
+  @Override
   public void beforeChange(Frame frame, Supplier<ChangeMeaning> meaning) {
     lastChecks.beforeChange(frame, meaning);
   }

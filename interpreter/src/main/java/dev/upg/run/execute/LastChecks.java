@@ -1,7 +1,6 @@
 package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedFunction;
-import dev.upg.language.check.Mark;
 import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
@@ -11,6 +10,7 @@ import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.eval.Calls;
 import dev.upg.run.eval.Frame;
+import dev.upg.run.eval.Interlocks;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
@@ -45,7 +45,7 @@ final class LastChecks {
 
   /** Runs the body of a function. */
   Value call(CheckedFunction function, List<Value> arguments, Expression.Call call, Frame frame, Supplier<Value> body) {
-    var probes = function.marks().get(Mark.Kind.INTERLOCK).map(Mark::words).orElse(List.of());
+    var probes = Interlocks.probesOf(function);
     if (probes.isEmpty() || !frame.position().recorded()) {
       return body.get();
     }
@@ -62,9 +62,7 @@ final class LastChecks {
 
   /** Whether this is an interlock's own wait that no completed change has relied on. A resume repeats it, as it would a {@code require}. */
   boolean startsOver(Statement statement, Frame frame) {
-    return statement instanceof WaitUntil
-        && around(frame.place()).stream()
-            .anyMatch(check -> check.call.function().declaration().span().contains(statement.span()))
+    return statement instanceof WaitUntil wait && Interlocks.isLastCheck(wait, frame.module())
         && !run.ledger().history().isActedOn(frame.place());
   }
 

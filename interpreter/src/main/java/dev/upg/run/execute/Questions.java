@@ -16,6 +16,9 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** What people are asked; the nodes of a batch wait for each other's answer. Who looks at the run meanwhile is told. Thread-safe. */
 final class Questions {
+  private static final String ASKED = "asked ";
+  private static final String CONFIRMED = "confirmed ";
+
   private final RunServices run;
   private final Reporter reporter;
   private final Operator operator;
@@ -34,9 +37,26 @@ final class Questions {
   /** Asks a question of the playbook's own, and keeps who answered it. */
   boolean ask(String id, String question, Optional<String> node) throws Confirmation.CannotAsk, InterruptedException {
     boolean isApproved = operator.confirms().isApproved(id);
+    note(ASKED + id);
     boolean yes = isApproved || ask(question, operator.confirms());
     record(question, node, yes, isApproved || operator.beforehand());
+    if (yes) {
+      note(CONFIRMED + id);
+    }
     return yes;
+  }
+
+  /** A question that was declined or left open still needs its answer in a resume without a terminal. */
+  boolean hasOperator(String id) {
+    return operator.confirms().hasTerminal() || run.ledger().notes().get(ASKED + id).isPresent();
+  }
+
+  boolean isConfirmed(String id) {
+    return run.ledger().notes().get(CONFIRMED + id).isPresent();
+  }
+
+  private void note(String key) {
+    run.ledger().notes().put(key, "", run.ledger());
   }
 
   /** Asks a person to set a safeguard aside, and keeps who did. */

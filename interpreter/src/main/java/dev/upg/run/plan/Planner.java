@@ -23,6 +23,7 @@ import dev.upg.run.eval.Environment;
 import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Failures;
 import dev.upg.run.eval.Frame;
+import dev.upg.run.eval.Interlocks;
 import dev.upg.run.eval.Interpreter;
 import dev.upg.run.eval.NotKnown;
 import dev.upg.run.eval.Polling;
@@ -35,10 +36,12 @@ import dev.upg.run.journal.Step;
 import dev.upg.run.plan.PlanItem.Block;
 import dev.upg.run.plan.PlanItem.Remark;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -53,6 +56,7 @@ final class Planner implements Interpreter {
   private final RunServices run;
   private final Reporter reporter;
   private final Foresight foresight;
+  private final Set<String> confirmed = new HashSet<>();
   private final Map<String, String> firsts = new ConcurrentHashMap<>();
 
   private Planner(Program program, RunServices run, Foresight foresight) {
@@ -74,6 +78,11 @@ final class Planner implements Interpreter {
   @Override
   public String first(String key, String value) {
     return firsts.computeIfAbsent(key, unused -> value);
+  }
+
+  @Override
+  public boolean isConfirmed(String question) {
+    return confirmed.contains(question);
   }
 
   @Override
@@ -150,6 +159,7 @@ final class Planner implements Interpreter {
         yield Optional.empty();
       }
       case Foreach loop -> new PlannedLoops(foresight).foresee(loop, frame);
+      case WaitUntil wait when Interlocks.isLastCheck(wait, frame.module()) -> lastCheck(wait, frame);
       case WaitUntil wait -> waitUntil(wait, frame);
       case Statement.Require require -> require(require, frame);
       case Statement.Ensure ensure -> ensure(ensure, frame);
@@ -165,7 +175,10 @@ final class Planner implements Interpreter {
       case Statement.If branch -> branch(branch, frame);
       case Statement.Fail fail when foresight.way().isPresent() -> throw new Unexpected();
       case Statement.Fail fail -> throw Failures.of(fail, frame);
-      case Statement.Confirm confirm -> remark(Remark.Kind.ASK, () -> Evaluator.text(confirm.message(), frame));
+      case Statement.Confirm confirm -> {
+        confirmed.add(confirm.id());
+        yield remark(Remark.Kind.ASK, () -> Evaluator.text(confirm.message(), frame));
+      }
       case Statement.Pause pause ->
         remark(Remark.Kind.PAUSE, () -> Show.duration(Evaluator.duration(pause.duration(), frame)));
       // What the library would say on a way that is only taken if nothing changes until then, is no news.
@@ -347,6 +360,20 @@ final class Planner implements Interpreter {
   private static Map<String, String> reentry(Declaration.Scope scope) {
     return scope.reentry().map(again -> Map.of("on resume", again.unless().map(held -> "ensure " + Lines.oneLine(held
         .span().text())).orElse("rerun"))).orElse(Map.of());
+  }
+
+  /** What it repeats is planned only if the run is certain to need it. */
+  private Optional<Value> lastCheck(WaitUntil wait, Frame frame) {
+    Traced<Boolean> holds;
+    try {
+      holds = foresight.traced(new Polling(wait, frame)::look);
+    } catch (NotKnown unknown) {
+      return Optional.empty();
+    }
+    if (holds.value() || holds.since().or(foresight::way).isPresent()) {
+      return Optional.empty();
+    }
+    return wait.repeating().map(WaitUntil.Repeating::body).flatMap(frame::run);
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.upg.run.worstcase;
 import static dev.upg.run.eval.Calls.named;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.CheckedModule;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.type.Effect;
@@ -46,6 +47,20 @@ final class Calls {
       }
       case Declaration other -> throw new IllegalStateException("not callable: " + function.qualifiedName());
     };
+  }
+
+  /** The native probes whose answers are known beforehand, in a run without a terminal. */
+  static Optional<Evaluated> fixed(CheckedFunction function, List<AbstractValue> arguments, CheckedModule caller) {
+    if (!function.module().isLibrary()) {
+      return Optional.empty();
+    }
+    Optional<Boolean> answer = switch (function.qualifiedName()) {
+      case "service.has_operator" -> Optional.of(false);
+      case "service.declares" -> arguments.getFirst().only().map(member -> caller.declares(member.show(),
+          arguments.getLast().only().filter(Value.Str.class::isInstance).map(Value::show)));
+      default -> Optional.empty();
+    };
+    return answer.map(Value::bool).map(AbstractValue::of).map(Evaluated::at);
   }
 
   private Evaluated body(CheckedFunction function, Declaration.Function declared, List<AbstractValue> arguments,

@@ -148,7 +148,8 @@ record Expressions(Analysis analysis) {
     var resolution = place.module().resolution(call);
     var values = Evaluated.values(arguments);
     var called = resolution.function()
-        .map(function -> analysis.calls.call(function, values, call.span(), place.around()))
+        .map(function -> Calls.fixed(function, values, place.module())
+            .orElseGet(() -> analysis.calls.call(function, values, call.span(), place.around())))
         .orElseGet(() -> {
           var function = evaluate(call.callee(), place);
           return analysis.calls.apply(function.value(), values, call.span(), place.around()).after(function.time());

@@ -8,7 +8,6 @@ import dev.upg.Gate;
 import dev.upg.cli.Session;
 import dev.upg.clusters.script.ScriptFiles;
 import dev.upg.run.clock.Clock;
-import dev.upg.tests.check.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,41 +15,12 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What a user's module gets from {@code rolling}, on three real processes of which {@code a} leads. */
 @Gate
-class RollingTest {
+class RollingTest extends ToyServers {
   private static final List<String> NODES = List.of("a", "b", "c");
-  private static final int FAILED = 3;
-  private static final String INSTALL = "echo $VERSION > installed";
-
-  @TempDir
-  private Path folder;
-
-  /** A server exits when its file {@code running} is gone, also with the folder. */
-  @BeforeEach
-  void start() throws IOException {
-    ScriptFiles.run("sh", "-ec", """
-        cd "$0"; cp "$1"/*.upg .; echo a > leader; echo '[db]' > hosts.ini
-        for node in a b c; do
-          echo "$node ansible_connection=local home=$PWD/$node shard=$(echo $node | tr b a)" >> hosts.ini
-          mkdir $node; cd $node; cp /bin/sh toyd; echo 1.0 > installed; echo on > fsync
-          echo "rm -f running; echo stop-$node >> ../events" > stop
-          cat > start <<END
-        [ ! -e broken-\\$(cat installed) ] || exit 1
-        cp installed running; echo start-$node >> ../events
-        setsid ./toyd -c 'while [ -e running ]; do sleep 0.2; done' > /dev/null 2>&1 < /dev/null &
-        until grep -qx toyd /proc/\\$!/comm; do sleep 0.05; done
-        echo \\$! > pid
-        END
-          sh start; cd ..
-        done
-        : > events
-        """, folder.toString(), Programs.ROOT.resolve("tests/src/test/resources/rolling").toString());
-  }
 
   @Test
   void theLeaderHandsOverAndGoesLastThenTheUpgradeIsFinalized() throws IOException {
@@ -248,29 +218,5 @@ class RollingTest {
   /** Leaves the question whether to finalize unanswered. */
   private Session.Result install(String version) throws IOException {
     return run("upgrade.upg", "--set", "version=" + version, "--set", "archive=" + archive(version));
-  }
-
-  private void kill(String node) throws IOException {
-    ScriptFiles.run("sh", "-ec", "cd \"$0\"; rm running; while [ -e /proc/$(cat pid)/exe ]; do sleep 0.05; done",
-        folder.resolve(node).toString());
-  }
-
-  private Session.Result upgrade(String command, String... options) {
-    return run("upgrade.upg", Stream.concat(Stream.of("--set", "version=2.0", "--set", "install_command=" + command),
-        Stream.of(options)).toArray(String[]::new));
-  }
-
-  private Session.Result run(String playbook, String... options) {
-    return new Session(folder).run(Stream
-        .concat(Stream.of("run", playbook, "-i", "hosts.ini"), Stream.of(options)).toArray(String[]::new));
-  }
-
-  private String events() throws IOException {
-    return String.join(" ", Files.readAllLines(folder.resolve("events")));
-  }
-
-  private static void assertEnds(Session.Result result, int status, String... texts) {
-    assertEquals(status, result.code(), result.seen());
-    Stream.of(texts).forEach(text -> assertTrue(result.seen().contains(text), result.seen()));
   }
 }
