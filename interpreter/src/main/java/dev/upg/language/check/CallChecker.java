@@ -13,7 +13,6 @@ import dev.upg.language.type.Signature;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Type.Simple;
 import dev.upg.language.type.Types;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -211,6 +210,7 @@ final class CallChecker {
     if (name.text().startsWith("_") && !context.module().function(name.text()).equals(Optional.of(function))) {
       context.report(NameErrors.isPrivate(function.module(), name.text(), name));
     }
+    PlaybookImports.check(function, name, context.diagnostics());
     PositionCalls.check(call, function, context);
     boolean isScope = signature.kind() == Signature.Kind.SCOPE;
     if (isScope && !scopeWanted) {
@@ -260,7 +260,7 @@ final class CallChecker {
     var known = module.visibleNames();
     var error = Diagnostic.error(Code.UNKNOWN_FUNCTION,
         "Function `" + name.text() + "` is not defined in "
-            + (module.name().isEmpty() ? "this playbook" : "`" + module.name() + "`"),
+            + (module.isPlaybook() && module == context.module() ? "this playbook" : "`" + module.shownName() + "`"),
         name.span(),
         Spelling.label(name.text(), known, "unknown function"));
     if (context.modules().libraryModules().contains(module.name())) {

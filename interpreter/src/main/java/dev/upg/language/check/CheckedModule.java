@@ -13,7 +13,6 @@ import dev.upg.language.tree.Name;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,7 +38,7 @@ public final class CheckedModule {
   private static final ModuleCache<Mark.Kind, Boolean> MARKED = new ModuleCache<>();
 
   private final String name;
-  private final SourceUnit unit;
+  private SourceUnit unit;
   private final boolean isLibrary;
   private final Map<String, CheckedModule> uses = new LinkedHashMap<>();
   private final Map<String, CheckedFunction> functions = new LinkedHashMap<>();
@@ -52,6 +51,8 @@ public final class CheckedModule {
   private final Set<String> missing = new HashSet<>();
   private final Map<Expression.Call, Resolution> calls = new IdentityHashMap<>();
   private final Map<Span, Type> nameTypes = new HashMap<>();
+  private final Map<Span, Span> variableUses = new LinkedHashMap<>();
+  private final Map<CheckedFunction, PlaybookImports.Obstacle> obstacles = new HashMap<>();
   private final EffectUses effects = new EffectUses();
   private final Set<Span> neverFailed = new HashSet<>();
   private final Map<Expression, Expression> secretParts = new IdentityHashMap<>();
@@ -74,12 +75,42 @@ public final class CheckedModule {
     return name;
   }
 
+  /** Its name in messages: for a playbook, that of its file. */
+  public String shownName() {
+    return isPlaybook() ? unit.span().file().name() : name;
+  }
+
   public boolean isLibrary() {
     return isLibrary;
   }
 
+  /** Whether it is the playbook that runs, or one that is imported. */
+  public boolean isPlaybook() {
+    return unit instanceof SourceUnit.Playbook;
+  }
+
+  /** Its tree. An imported playbook's has only the declarations that can be imported. */
   public SourceUnit unit() {
     return unit;
+  }
+
+  /** Reduces a checked playbook to what an importing one gets. */
+  void keepImportable(SourceUnit.Playbook whole) {
+    obstacles.putAll(PlaybookImports.obstacles(this));
+    var importable = whole.declarations().stream().filter(declaration -> !PlaybookImports.isParameter(declaration)
+        && function(declaration.name().text()).flatMap(this::obstacle).isEmpty()).toList();
+    unit = new SourceUnit.Playbook(whole.span(), whole.title(), whole.uses(), List.of(), importable, List.of(),
+        whole.doc());
+  }
+
+  /** In an imported playbook: why a function can't be imported. */
+  Optional<PlaybookImports.Obstacle> obstacle(CheckedFunction function) {
+    return Optional.ofNullable(obstacles.get(function));
+  }
+
+  /** In a playbook: for each use of a variable, its name in the declaration. */
+  Map<Span, Span> variableUses() {
+    return variableUses;
   }
 
   /** The modules it uses, by the name they have in it. */
@@ -195,7 +226,8 @@ public final class CheckedModule {
   }
 
   public Stream<CheckedFunction> reachableFunctions() {
-    return reachableModules().stream().flatMap(module -> module.functions.values().stream());
+    return reachableModules().stream().flatMap(module -> module.functions.values().stream())
+        .filter(function -> function.module().host.obstacle(function).isEmpty());
   }
 
   /** Whether one of its functions has this mark. */

@@ -35,7 +35,17 @@ public final class Checker {
   /** @return the program, when there are no errors */
   public static Optional<CheckedProgram> program(SourceUnit.Playbook unit, ModuleSource modules,
       boolean hasOtherLibrary, Diagnostics diagnostics) {
-    return program(unit, DeclarationChecker.declare(unit, modules, diagnostics), hasOtherLibrary);
+    var program = program(unit, DeclarationChecker.declare(unit, modules, diagnostics), hasOtherLibrary);
+    program.ifPresent(checked -> UnavailableCalls.check(checked, diagnostics));
+    return diagnostics.hasErrors() ? Optional.empty() : program;
+  }
+
+  /** Checks a playbook that another imports, and returns what that one gets of it. */
+  public static CheckedModule imported(SourceUnit.Playbook unit, ModuleSource modules, Diagnostics diagnostics) {
+    var declarations = DeclarationChecker.declare(unit, modules, diagnostics);
+    program(unit, declarations, false);
+    declarations.module().keepImportable(unit);
+    return declarations.module();
   }
 
   /** Checks a file that may have errors, and keeps what an editor needs to know about it. */

@@ -15,7 +15,6 @@ import dev.upg.language.type.Signature.Kind;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Type.Simple;
 import dev.upg.language.type.Types;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -134,7 +133,8 @@ final class DeclarationChecker {
   private void use() {
     for (var use : unit.uses()) {
       var name = use.shownName();
-      modules.find(use, diagnostics).filter(found -> Members.isImportedRight(use, unit, found, diagnostics))
+      modules.find(use, diagnostics).filter(found -> PlaybookImports.isAllowed(use, module, found, diagnostics))
+          .filter(found -> Members.isImportedRight(use, unit, found, diagnostics))
           .ifPresentOrElse(found -> {
             if (module.uses().putIfAbsent(name.text(), found) != null) {
               var first = unit.uses().stream().map(SourceUnit.Use::shownName)

@@ -7,7 +7,6 @@ import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Docs;
 import dev.upg.language.tree.Name;
-
 import java.util.Optional;
 
 /** Resolves re-exports. A call of one is a call of its target. */
@@ -41,7 +40,7 @@ final class Exports {
           name.span(), "name the function that has a body"));
     } else if (found.isEmpty()) {
       diagnostics.add(Diagnostic.error(Code.UNKNOWN_FUNCTION,
-          "Function `" + name.text() + "` is not defined in `" + source.name() + "`",
+          "Function `" + name.text() + "` is not defined in `" + source.shownName() + "`",
           name.span(), Spelling.label(name.text(), isOwn ? source.functions().keySet() : source.visibleNames(),
               "unknown function")));
     } else if (!isOwn && name.text().startsWith("_")) {
@@ -52,6 +51,7 @@ final class Exports {
               "`" + name.text() + "` is declared with `" + found.get().signature().kind().word() + "`")
           .related(found.get().declaration().name().span(), "declared here"));
     }
+    found.ifPresent(function -> PlaybookImports.check(function, name.span(), diagnostics));
     return found;
   }
 }

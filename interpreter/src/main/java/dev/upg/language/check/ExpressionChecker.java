@@ -9,7 +9,6 @@ import dev.upg.language.type.Signature;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Type.Simple;
 import dev.upg.language.type.Types;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +123,9 @@ final class ExpressionChecker {
   private static Type name(Expression.NameUse use, Type wanted, Context context) {
     var variable = context.variables().find(use.name());
     if (variable.isPresent()) {
+      if (context.module().isPlaybook()) {
+        context.module().variableUses().put(use.span(), variable.get().declared());
+      }
       return variable.get().type();
     }
     if (context.module().uses().containsKey(use.name())) {

@@ -44,6 +44,7 @@ record MarkArguments(CheckedFunction function, Marks written) {
       case AFTER -> new Form(" NAME, …", 1, MANY, Type.FUNCTION, Type.FUNCTION);
       case NEEDS -> new Form(" NAME, … [for GROUP, …]", 1, MANY, Type.NEED, Type.NEED);
       case VERSIONS -> new Form(" PARAMETER FROM [TO]", 2, 3, Type.PARAMETER, Type.VERSION);
+      case UNAVAILABLE -> new Form(" WHY", 1, MANY, Type.TEXT, Type.TEXT);
       case DEPRECATED -> new Form(" [use NAME] WHY", 1, MANY, Type.TEXT, Type.TEXT);
     };
   }

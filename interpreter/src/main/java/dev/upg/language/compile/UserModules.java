@@ -12,7 +12,6 @@ import dev.upg.language.parse.SourceReader;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.SourceUnit.Use;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,15 +154,12 @@ final class UserModules implements ModuleSource {
     if (unit.isEmpty()) {
       return Optional.empty();
     }
-    if (!(unit.get() instanceof SourceUnit.Module module)) {
-      diagnostics.add(Diagnostic.error(Code.UNKNOWN_MODULE, "`" + use.path().orElseThrow()
-          + "` is a playbook, not a module", use.span(), "only modules can be imported")
-          .help("Start that file with `module " + use.name().text() + "`, and keep only declarations in it."));
-      return Optional.empty();
-    }
     open.add(file);
     try {
-      return Optional.of(Checker.module(module, this, diagnostics));
+      return Optional.of(switch (unit.get()) {
+        case SourceUnit.Module module -> Checker.module(module, this, diagnostics);
+        case SourceUnit.Playbook playbook -> Checker.imported(playbook, this, diagnostics);
+      });
     } finally {
       open.removeLast();
     }

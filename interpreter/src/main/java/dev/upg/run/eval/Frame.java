@@ -353,9 +353,9 @@ public record Frame(Context context, CheckedModule module, Environment environme
         any -> Checks.meaning(Term.of(condition, module), value));
   }
 
-  /** Whether this is in the playbook itself, not in a module. */
+  /** Whether this is in the playbook or in one that it imports, not in a module. */
   public boolean isInPlaybook() {
-    return module == program().bound().program().module();
+    return module.isPlaybook();
   }
 
   /** Whether a loop here is a detail of a library function. One in an interface does the work of the file that implements it. */
