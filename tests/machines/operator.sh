@@ -50,6 +50,14 @@ refuses() {
   expect "the servers' processes" "$(processes)" "$before"
 }
 
+# Asserts on the journals of all runs that each stop directly follows a last check. It uses the Java and the jars of ./upg.
+has_last_checks() {
+  local builds=$HERE/../../interpreter/target/run build java
+  java=$("$HERE/../../upg" version --verbose | sed -n 's,^java [^/]*\(/.*\))$,\1/bin/java,p')
+  read -r build _ < "$builds/current"
+  "$java" -cp "$builds/$build/*" "$HERE/../src/test/java/dev/upg/tests/endtoend/LastCheckRule.java"
+}
+
 # with_inventory SED_SCRIPT COMMAND...
 with_inventory() {
   inventory | sed "$1" > inventory.ini

@@ -5,6 +5,7 @@ import dev.upg.cli.running.Parts;
 import dev.upg.cli.terminal.Environment;
 import dev.upg.cli.terminal.TerminalSize;
 import dev.upg.run.clock.Clock;
+import dev.upg.run.journal.Journal;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,12 +16,15 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Runs commands as a shell would, in a folder of their own, and keeps what they print. */
 public final class Session {
   private final Path folder;
   private final Map<String, String> variables = new HashMap<>();
   private Parts parts = new QuickHashes();
+  private UnaryOperator<Journal> journals = UnaryOperator.identity();
+  private Runnable audit = () -> {};
   private byte[] input = {};
   private boolean isTerminal;
   private boolean keepsProgress;
@@ -33,7 +37,12 @@ public final class Session {
   }
 
   /** Deriving a run's key takes over a second of CPU time in each command. */
-  private static class QuickHashes extends Parts {
+  private class QuickHashes extends Parts {
+    @Override
+    protected Journal journal(Journal file) {
+      return journals.apply(file);
+    }
+
     @Override
     public Optional<Integer> hashRounds() {
       return Optional.of(1);
@@ -118,10 +127,18 @@ public final class Session {
     return this;
   }
 
+  /** Wraps the journal of each run, and makes an assertion after each command. */
+  public Session auditing(UnaryOperator<Journal> wrapper, Runnable assertion) {
+    journals = wrapper;
+    audit = assertion;
+    return this;
+  }
+
   public Result run(String... arguments) {
     var out = new StringWriter();
     var err = new StringWriter();
     int code = Main.execute(environment(new PrintWriter(out), new PrintWriter(err)), parts, arguments);
+    audit.run();
     return new Result(code, out.toString(),
         keepsProgress
             ? err.toString()

@@ -129,7 +129,7 @@ final class RehearseCommand extends Subcommand {
       return StoreOptions.of(store).use(environment, true, runs -> {
         var request = new RehearsalRequest(main, setup, choice.database(), choice.shape(), choice.faults(), selection,
             parallel, environment.directory(), Optional.of(runs).filter(RunStore::isShared));
-        return session.execute(request, commandToRepeat(main.program()) + runs.option(), list);
+        return session.execute(request, parts, commandToRepeat(main.program()) + runs.option(), list);
       });
     } catch (IOException e) {
       return session.refuse(e);

@@ -54,9 +54,9 @@ public final class RehearsalSession {
   }
 
   /** @param command see {@link RehearsalReport#command} */
-  public int execute(RehearsalRequest request, String command, boolean listOnly) throws IOException {
+  public int execute(RehearsalRequest request, Parts parts, String command, boolean listOnly) throws IOException {
     var start = Instant.now();
-    rehearser = new Rehearser(request, listOnly ? new Lister() : progress);
+    rehearser = new Rehearser(request, listOnly ? new Lister() : progress, parts::journal);
     var ticker = new Ticker(progress::tick, environment.size()::resized);
     RehearsalResult result;
     try (progress; var signals = StopSignals.listen(environment)) {

@@ -148,7 +148,8 @@ final class ControlMachine implements AutoCloseable {
     if (stage.cancellation.register(cancel)) {
       try {
         new RunSession(request, NATIVES, () -> injector.connector(process),
-            file -> injector.journal(file, process, stage.store.isShared()), clock.of(process), front).execute();
+            file -> injector.journal(stage.journals.apply(file), process, stage.store.isShared()), clock.of(process),
+            front).execute();
       } catch (RuntimeException e) {
         // What a killed run does while it unwinds doesn't count.
         if (!process.isKilled()) {

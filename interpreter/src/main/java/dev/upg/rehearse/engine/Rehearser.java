@@ -17,6 +17,7 @@ import dev.upg.rehearse.plan.Baseline;
 import dev.upg.rehearse.plan.Scenario;
 import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.Stoppable;
+import dev.upg.run.journal.Journal;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,6 +43,7 @@ import java.util.stream.Stream;
 public final class Rehearser implements Stoppable {
   private final RehearsalRequest request;
   private final RehearsalListener listener;
+  private final UnaryOperator<Journal> journals;
   private final Clock wall = Clock.system();
   private final KillSwitch cancellation = new KillSwitch();
   private final Map<Integer, TrialResult> results = new TreeMap<>();
@@ -53,6 +56,12 @@ public final class Rehearser implements Stoppable {
       List<Span> statements, List<Scenario> scenarios, List<String> unsupported, Duration cost) {}
 
   public Rehearser(RehearsalRequest request, RehearsalListener listener) {
+    this(request, listener, UnaryOperator.identity());
+  }
+
+  /** @param journals wraps the journal of each process */
+  public Rehearser(RehearsalRequest request, RehearsalListener listener, UnaryOperator<Journal> journals) {
+    this.journals = journals;
     this.request = request;
     this.listener = listener;
     this.activity = new Activity(listener);
@@ -94,7 +103,7 @@ public final class Rehearser implements Stoppable {
   private Stage stage() throws IOException {
     activity.startingCluster(Thread.currentThread());
     try {
-      return new Stage(request, cancellation, activity);
+      return new Stage(request, cancellation, activity, journals);
     } finally {
       activity.ended(Thread.currentThread());
     }

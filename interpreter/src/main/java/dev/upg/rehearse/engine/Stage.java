@@ -13,6 +13,7 @@ import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.clock.Clock;
 import dev.upg.run.journal.FolderStore;
+import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.RolledBack;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** A running practice cluster with its clock. Each worker has one, and resets or replaces it between trials. */
 final class Stage implements AutoCloseable {
@@ -30,6 +32,7 @@ final class Stage implements AutoCloseable {
   final boolean isModel;
   final Clock clock;
   final RunStore store;
+  final UnaryOperator<Journal> journals;
   final KillSwitch cancellation;
   final Activity activity;
   final List<BoundPlaybook> setup = new ArrayList<>();
@@ -38,7 +41,9 @@ final class Stage implements AutoCloseable {
   /** A playbook with the nodes and parameters of this cluster. */
   record BoundPlaybook(Playbook source, Bound bound) {}
 
-  Stage(RehearsalRequest request, KillSwitch cancellation, Activity activity) throws IOException {
+  Stage(RehearsalRequest request, KillSwitch cancellation, Activity activity, UnaryOperator<Journal> journals)
+      throws IOException {
+    this.journals = journals;
     this.cancellation = cancellation;
     this.activity = activity;
     isModel = request.database().isModel();

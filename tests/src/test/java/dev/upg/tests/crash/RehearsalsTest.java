@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Gate;
 import dev.upg.Seed;
-import dev.upg.cli.Session;
 import dev.upg.tests.check.Programs;
+import dev.upg.tests.endtoend.AuditedJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -93,7 +93,7 @@ final class RehearsalsTest {
 
   /** It runs in the repository's root, so the reports stay there and the printed commands work as they are. */
   private static void rehearse(Rehearsal rehearsal) throws IOException {
-    var session = new Session(Programs.ROOT).with("TMPDIR", System.getProperty("java.io.tmpdir"));
+    var session = AuditedJournal.session(Programs.ROOT).with("TMPDIR", System.getProperty("java.io.tmpdir"));
     System.getenv().forEach(session::with);
     var arguments = new ArrayList<>(List.of("rehearse", rehearsal.playbook(), "--format", "json"));
     arguments.addAll(rehearsal.arguments(rehearsal.options().keySet()));

@@ -3,7 +3,6 @@ package dev.upg.tests.endtoend;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.Thorough;
-import dev.upg.cli.Session;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
 import dev.upg.run.clock.Clock;
@@ -48,7 +47,7 @@ final class ModelsWayBackTest {
     try (var cluster = new Rehearsal(playbook.toString(), Map.of()).database()
         .plan(new PracticeOptions(clock, List.of(), PracticeShape.USUAL)).start()) {
       var wayBack = new WayBack(cluster, playbook, folder, (status, arguments) -> {
-        var result = new Session(folder).on(clock).run(arguments.toArray(String[]::new));
+        var result = AuditedJournal.session(folder).on(clock).run(arguments.toArray(String[]::new));
         assertEquals(status, result.code(), result::seen);
         return result.seen();
       });

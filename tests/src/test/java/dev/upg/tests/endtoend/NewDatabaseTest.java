@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
 import dev.upg.Thorough;
-import dev.upg.cli.Session;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +90,7 @@ final class NewDatabaseTest {
   }
 
   private String expect(int code, String part, String... arguments) {
-    var result = new Session(folder).with("PATH", System.getenv("PATH")).with("LANG", "C.UTF-8")
+    var result = AuditedJournal.session(folder).with("PATH", System.getenv("PATH")).with("LANG", "C.UTF-8")
         .with("XDG_CACHE_HOME", folder.resolve(".cache").toString()).run(arguments);
     assertEquals(code, result.code(), result::seen);
     assertTrue(result.seen().contains(part), result::seen);

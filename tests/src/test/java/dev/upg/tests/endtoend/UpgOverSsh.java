@@ -70,10 +70,11 @@ final class UpgOverSsh {
     return Pattern.compile("✗ (\\S+) +failed").matcher(output).results().map(match -> match.group(1)).toList();
   }
 
-  /** Runs upg to its end, and returns its output. */
+  /** Runs upg to its end, asserts {@link LastCheckRule}, and returns its output. */
   String expect(int status, List<String> arguments) throws Exception {
     try (var upg = launch(arguments)) {
       assertEquals(status, upg.end(), upg::seen);
+      LastCheckRule.assertOnRuns(folder);
       return upg.seen();
     }
   }

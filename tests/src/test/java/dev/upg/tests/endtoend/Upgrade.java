@@ -213,6 +213,7 @@ final class Upgrade implements AutoCloseable {
     var ssh = new MachineConnector(SshOptions.ofUser().withConfigFiles(List.of(cluster.sshConfig())));
     try (var connector = new FastConnector(StandInSystemd.around(StandInMachine.around(ssh, cluster), cluster),
         FastConnector.USUAL)) {
+      var journal = AuditedJournal.of(recording);
       var running = new AtomicReference<Run>();
       var run = new Run(new Program(bound, Natives.all()),
           new Cluster(connector, Optional::empty, Optional.of(cluster.description()), Optional.empty()), clock,
@@ -226,9 +227,11 @@ final class Upgrade implements AutoCloseable {
             if (stopAt.test(event)) {
               running.get().stop("a person");
             }
-          }, operator, recording);
+          }, operator, journal.in(recording));
       running.set(run);
-      return new Result(run.execute(), List.copyOf(events), Map.copyOf(waited));
+      var outcome = run.execute();
+      LastCheckRule.assertOn(playbook, journal.copy());
+      return new Result(outcome, List.copyOf(events), Map.copyOf(waited));
     }
   }
 
@@ -239,7 +242,7 @@ final class Upgrade implements AutoCloseable {
 
   /** The command line on this cluster's clock, with its runs in {@code folder}. */
   Session session(Path folder) {
-    return new Session(folder).on(clock);
+    return AuditedJournal.session(folder).on(clock);
   }
 
   /** The arguments of `upg run` for a playbook on this cluster. Each parameter that the options don't set gets the cluster's value. */
