@@ -120,6 +120,7 @@ final class PatroniAdviceTest {
   private String upg(int status, List<String> arguments) throws IOException, InterruptedException {
     try (var upg = UpgProcess.start(folder, arguments.toArray(String[]::new))) {
       assertEquals(status, upg.end(), upg::seen);
+      LastCheckRule.assertOnRuns(folder);
       return upg.seen();
     }
   }
