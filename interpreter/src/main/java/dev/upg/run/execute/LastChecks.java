@@ -27,7 +27,8 @@ import java.util.function.Supplier;
  *
  * <p>A call of a function marked {@code @interlock FIRST, LATER} covers the rest of the calling block. Its check is out of date after a wait, a
  * prompt, a change, a resume, a suspension, or a few seconds. The probe FIRST then runs before the block's first change, and LATER before each later
- * one that drains a server or takes it down. If the probe fails, the change is not sent. Restoring a setting is never held up.
+ * one that drains a server or takes it down. In the statement after the call, an unknown command counts as one.
+ * If the probe fails, the change is not sent. Restoring a setting is never held up.
  */
 final class LastChecks {
   /** Enough to find a process. A probe that takes longer is a wait. */
@@ -126,7 +127,8 @@ final class LastChecks {
 
     synchronized void renew(Place change, ChangeMeaning meaning) {
       boolean isFirst = isFirst(change);
-      boolean takesOut = meaning.takesDown() || meaning.kind() == ChangeMeaning.Kind.DRAINS;
+      boolean takesOut = meaning.takesDown() || meaning.kind() == ChangeMeaning.Kind.DRAINS
+          || (meaning.mayTakeDown() && isInNextStatement(change));
       if (!isFirst && (!takesOut || probes.size() < 2)) {
         return;
       }
@@ -140,6 +142,15 @@ final class LastChecks {
       boolean entersScope = change.depth() > place().depth()
           && change.steps().get(place().depth()) instanceof Step.Scope;
       return !isUsed && (entersScope || !run.ledger().history().isActedOn(place()));
+    }
+
+    /** That statement is what the check is for. Of a {@code with}, only the scope counts. */
+    private boolean isInNextStatement(Place change) {
+      if (!(place().steps().getLast() instanceof Step.Statement own)) {
+        return false;
+      }
+      var next = call.frame().position().at(place().parent()).statement(own.index() + 1);
+      return next.contains(change) && !next.then(Step.Part.BODY).contains(change);
     }
 
     private boolean isOutdated() {

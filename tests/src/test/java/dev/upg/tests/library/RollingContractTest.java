@@ -146,6 +146,18 @@ class RollingContractTest extends ToyServers {
     assertEquals("stop-b start-b", events());
   }
 
+  @Test
+  void aStopOfSeveralUnmarkedCommandsIsCheckedInBetween() throws IOException {
+    declare("""
+        action stop_server(node: Member) {
+          remote node in node.home timeout 1m "rm ../c/running"
+          _log(node, "halt")
+        }
+        """);
+    assertEnds(upgrade(INSTALL), FAILED, "has changed since its check: c is silent");
+    assertEquals("( )", events());
+  }
+
   private Session.Result rollBack() {
     return run("rollback.upg", "--set", "version=1.0", "--set", "install_command=" + INSTALL);
   }
