@@ -128,7 +128,8 @@ public final class LastCheckRule {
     var turn = turn(node);
     boolean drains = intent.meaning().kind() == ChangeMeaning.Kind.DRAINS;
     boolean handsOver = intent.key().calls().stream().anyMatch(HAND_OVERS::contains);
-    boolean takesOut = intent.meaning().takesDown() || (drains && !turn.isDraining) || (handsOver && !turn.isHandingOver);
+    boolean takesOut = intent.meaning().takesDown() || (drains && !turn.isDraining)
+        || (handsOver && !turn.isHandingOver);
     var age = Duration.between(turn.checked, intent.at());
     if (age.compareTo(LIFETIME) > 0) {
       turn.outdate("a wait of " + age.toSeconds() + "s");

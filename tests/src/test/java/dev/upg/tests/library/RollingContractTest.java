@@ -24,7 +24,8 @@ class RollingContractTest extends ToyServers {
   @Test
   void thePointOfNoReturnIsAnnouncedAndRefusesEveryRollback() throws IOException {
     declare(ONE_WAY);
-    var plan = session.run("plan", "upgrade.upg", "-i", "hosts.ini", "--set", "version=2.0", "--set", "install_command=" + INSTALL);
+    var plan = session.run("plan", "upgrade.upg", "-i", "hosts.ini", "--set", "version=2.0", "--set",
+        "install_command=" + INSTALL);
     assertEnds(plan, 0, "no way back after its first start", "Upgrade b to 2.0?");
     assertFalse(plan.seen().contains("Upgrade c to"), plan.seen());
     assertEnds(upgrade(INSTALL, "--limit", "b"), 0, "no way back after its first start with 2.0: " + REASON);
@@ -91,7 +92,8 @@ class RollingContractTest extends ToyServers {
   void oneOfTwoDownServersIsRepairedButThatIsNoSuccess() throws IOException {
     kill("b");
     kill("c");
-    assertEnds(upgrade(INSTALL, "--limit", "b", "--set", "heal_timeout=30s"), FAILED, "not healthy at the end: c is silent");
+    assertEnds(upgrade(INSTALL, "--limit", "b", "--set", "heal_timeout=30s"), FAILED,
+        "not healthy at the end: c is silent");
     assertEquals("( start-b )", events());
   }
 
