@@ -1,8 +1,10 @@
 package dev.upg.lint;
 
+import dev.upg.language.check.CheckedModule;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Spelling;
+import dev.upg.language.meaning.LoopActions;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
@@ -33,8 +35,14 @@ final class Allowances {
   private final List<Finding> mistakes = new ArrayList<>();
 
   private record Allowance(Directive directive, List<Code> rules, LocalDate until, int from, int to, List<Code> used) {
-    boolean isFor(Diagnostic diagnostic) {
-      return rules.contains(diagnostic.code()) && diagnostic.at().filter(label -> covers(label.span())).isPresent();
+    boolean isFor(Diagnostic diagnostic, CheckedModule module) {
+      return rules.contains(diagnostic.code())
+          && diagnostic.at().filter(label -> coversWithCalls(label.span(), module)).isPresent();
+    }
+
+    private boolean coversWithCalls(Span span, CheckedModule module) {
+      return covers(span)
+          || LoopActions.callOf(span, module).filter(call -> coversWithCalls(call.span(), module)).isPresent();
     }
 
     boolean covers(Span span) {
@@ -66,10 +74,10 @@ final class Allowances {
   }
 
   /** @param neededAnyway whether an exception to a rule, covering these places, is needed although it matches no finding */
-  List<Finding> filter(List<Finding> found, BiPredicate<Code, Predicate<Span>> neededAnyway) {
+  List<Finding> filter(List<Finding> found, CheckedModule module, BiPredicate<Code, Predicate<Span>> neededAnyway) {
     var left = new ArrayList<>(mistakes);
     for (var finding : found) {
-      var allowance = all.stream().filter(one -> one.isFor(finding.diagnostic())).findFirst();
+      var allowance = all.stream().filter(one -> one.isFor(finding.diagnostic(), module)).findFirst();
       allowance.ifPresent(one -> one.used.add(finding.diagnostic().code()));
       if (allowance.isEmpty()) {
         left.add(finding);

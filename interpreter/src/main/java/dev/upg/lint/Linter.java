@@ -45,7 +45,7 @@ public final class Linter {
             finding.diagnostic().severity(), finding.isHarmful())))
         .toList();
     for (var file : Subject.files(subject.module())) {
-      found = causes.allowances(file, subject.module()).filter(found,
+      found = causes.allowances(file, subject.module()).filter(found, subject.module(),
           (rule, covered) -> !settings.has(byCode.get(rule)) || causes.reachesCallers(rule, covered, subject.module()));
     }
     // Nested loops, and several calls of one function, find the same thing.

@@ -1,9 +1,7 @@
 package dev.upg.lsp;
 
+import dev.upg.language.source.Span;
 import dev.upg.language.tree.SourceUnit;
-
-import org.eclipse.lsp4j.Location;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -12,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.eclipse.lsp4j.Location;
 
 /** Definitions and references, across files. */
 record Navigation(Workspace workspace) {
@@ -22,8 +21,15 @@ record Navigation(Workspace workspace) {
         .map(use -> use.shownName().text())
         .or(() -> symbol.filter(one -> one.kind() == Symbol.Kind.MODULE).map(Symbol::name));
     return module.flatMap(document.index().inspection()::module)
-        .map(found -> ((SourceUnit.Module) found.unit()).name().span())
+        .map(found -> header(found.unit()))
         .or(() -> symbol.flatMap(Symbol::declared)).map(workspace::location);
+  }
+
+  private static Span header(SourceUnit unit) {
+    return switch (unit) {
+      case SourceUnit.Module module -> module.name().span();
+      case SourceUnit.Playbook playbook -> playbook.title().orElseThrow().span();
+    };
   }
 
   List<Location> references(Document document, int offset, boolean withDeclaration) {
@@ -34,12 +40,11 @@ record Navigation(Workspace workspace) {
     }).map(workspace::location).distinct().toList();
   }
 
-  /** The files that may refer to a symbol. Only declarations in a module are visible elsewhere. */
+  /** The files that may refer to a symbol. */
   List<Document> candidates(Document document, Symbol symbol) {
     var home = symbol.declared().map(span -> workspace.path(span.file()));
     if (home.isEmpty()
-        || Set.of(Symbol.Kind.VARIABLE, Symbol.Kind.MODULE, Symbol.Kind.NODE_VARIABLE).contains(symbol.kind())
-        || home.get().equals(document.path()) && document.unit() instanceof SourceUnit.Playbook) {
+        || Set.of(Symbol.Kind.VARIABLE, Symbol.Kind.MODULE, Symbol.Kind.NODE_VARIABLE).contains(symbol.kind())) {
       return List.of(document);
     }
     var seen = new HashSet<Path>();

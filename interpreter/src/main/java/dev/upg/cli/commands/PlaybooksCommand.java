@@ -3,7 +3,6 @@ package dev.upg.cli.commands;
 import dev.upg.cli.files.ReadyMade;
 import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -22,7 +21,7 @@ final class PlaybooksCommand extends Subcommand {
     var out = environment.out();
     var one = name.flatMap(ReadyMade::named);
     if (one.isPresent()) {
-      out.print(Files.readString(one.get().file()));
+      out.print(one.get().text());
       return Exit.FINE;
     }
     var prefix = name.map(text -> text.endsWith("/") ? text : text + "/").orElse("");

@@ -66,9 +66,14 @@ public record ReadyMade(String name, Path file) {
     return SourceFiles.exists(environment.resolve(file)) || named(name).isEmpty() ? file : Path.of(name);
   }
 
+  /** Its text, with the declarations that it imports from other playbooks. */
+  public String text() throws IOException {
+    return SingleFile.of(file);
+  }
+
   /** Its text for a copy in another directory, whose way back is still the ready-made one. */
   public String copy() throws IOException {
-    return Files.readString(file).replaceFirst("(?m)^(## @rollback )(.+)\\.upg$",
+    return text().replaceFirst("(?m)^(## @rollback )(.+)\\.upg$",
         "$1" + Path.of(name).getParent() + "/$2");
   }
 

@@ -35,7 +35,9 @@ public record StoredPlaybook(SourceFile playbook, Map<String, String> texts) {
   public static Optional<StoredPlaybook> forResume(Continuation run, Environment environment, Consumer<String> hint) {
     var stored = of(run).filter(found -> !run.acceptChanges() || local(found.playbook.name(), environment).isEmpty());
     stored.ifPresent(found -> new TreeMap<>(found.texts).forEach((name, text) -> {
-      if (local(name, environment).filter(other -> !other.equals(text)).isPresent()) {
+      // What a ready-made playbook imports is never a local file.
+      boolean mayBeLocal = !isReadyMade(run) || name.equals(found.playbook.name());
+      if (mayBeLocal && local(name, environment).filter(other -> !other.equals(text)).isPresent()) {
         hint.accept("Using the stored copy of `" + name
             + "`. The local file differs; to use it instead, pass `--accept-changes`.");
       }
@@ -46,7 +48,7 @@ public record StoredPlaybook(SourceFile playbook, Map<String, String> texts) {
   /** The ready-made playbook as it was in the release that made the plan. */
   public static Optional<StoredPlaybook> forPlan(PlanFile plan, Path playbook, Environment environment) {
     return ReadyMade.of(playbook, environment).flatMap(found -> PinnedLibrary.playbook(plan, found.name())
-        .map(text -> new StoredPlaybook(new SourceFile(found.name(), text), Map.of())));
+        .map(text -> new StoredPlaybook(new SourceFile(found.name(), text), PinnedLibrary.importedPlaybooks(plan))));
   }
 
   /** A retried job may have the same files at another path. Empty if they differ, so that the difference is reported. */

@@ -5,6 +5,7 @@ import dev.upg.cli.files.Targets;
 import dev.upg.cli.options.Inventories;
 import dev.upg.cli.terminal.Environment;
 import dev.upg.inventory.Inventory;
+import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.compile.Compilation;
 import dev.upg.language.diagnostic.Code;
@@ -40,6 +41,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Compiles files and looks at them by the rules. */
 public final class Linting {
@@ -123,13 +125,16 @@ public final class Linting {
     return all;
   }
 
-  /** The errors in a text that was compiled already, without what its compiler said. */
+  /** The errors in a text that was compiled already and in the playbooks that it imports, without what its compiler said. */
   public List<Diagnostic> errors(Compilation compilation, Path file) {
     var settings = config.settings(environment.resolve(file), profile).errorsOnly(Rules.ALL);
     var ofShell = Optional.of(Severity.ERROR).equals(settings.chosen().get(Code.SHELLCHECK))
         ? shellcheck(compilation, file)
         : List.<Finding>of();
-    return byRules(compilation, Optional.empty(), ofShell, settings).stream().map(Finding::diagnostic)
+    var ofImports = compilation.module().stream().flatMap(module -> module.reachableModules().stream().skip(1))
+        .filter(CheckedModule::isPlaybook)
+        .flatMap(imported -> linter.lint(new Subject(imported, Optional.empty(), Map.of(), List.of()), settings).stream());
+    return Stream.concat(byRules(compilation, Optional.empty(), ofShell, settings).stream(), ofImports).map(Finding::diagnostic)
         .filter(one -> one.severity() == Severity.ERROR).toList();
   }
 

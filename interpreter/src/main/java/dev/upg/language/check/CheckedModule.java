@@ -51,8 +51,9 @@ public final class CheckedModule {
   private final Set<String> missing = new HashSet<>();
   private final Map<Expression.Call, Resolution> calls = new IdentityHashMap<>();
   private final Map<Span, Type> nameTypes = new HashMap<>();
-  private final Map<Span, Span> variableUses = new LinkedHashMap<>();
+  private final Map<Span, Span> variableUses = new HashMap<>();
   private final Map<CheckedFunction, PlaybookImports.Obstacle> obstacles = new HashMap<>();
+  private final List<Members> members = new ArrayList<>();
   private final EffectUses effects = new EffectUses();
   private final Set<Span> neverFailed = new HashSet<>();
   private final Map<Expression, Expression> secretParts = new IdentityHashMap<>();
@@ -188,6 +189,11 @@ public final class CheckedModule {
     host = file;
   }
 
+  /** How it implements each of its interfaces. */
+  List<Members> members() {
+    return members;
+  }
+
   /** The bindings of the interfaces that it implements. */
   public List<CheckedModule> implemented() {
     return uses.values().stream().filter(used -> !used.unit.members().isEmpty()).toList();
@@ -226,8 +232,12 @@ public final class CheckedModule {
   }
 
   public Stream<CheckedFunction> reachableFunctions() {
-    return reachableModules().stream().flatMap(module -> module.functions.values().stream())
-        .filter(function -> function.module().host.obstacle(function).isEmpty());
+    return reachableModules().stream().flatMap(CheckedModule::usableFunctions);
+  }
+
+  /** Its functions, without those of an imported playbook that can't be imported. */
+  public Stream<CheckedFunction> usableFunctions() {
+    return functions.values().stream().filter(function -> host.obstacle(function).isEmpty());
   }
 
   /** Whether one of its functions has this mark. */

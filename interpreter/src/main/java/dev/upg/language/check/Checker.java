@@ -15,6 +15,14 @@ public final class Checker {
 
   /** Checks a module; the result is usable only when {@code diagnostics} has no errors after. */
   public static CheckedModule module(SourceUnit.Module unit, ModuleSource modules, Diagnostics diagnostics) {
+    var module = wholeModule(unit, modules, diagnostics);
+    if (!diagnostics.hasErrors()) {
+      IdleMembers.check(module, diagnostics);
+    }
+    return module;
+  }
+
+  private static CheckedModule wholeModule(SourceUnit.Module unit, ModuleSource modules, Diagnostics diagnostics) {
     var declarations = DeclarationChecker.declare(unit, modules, diagnostics);
     declarations.bodies(Variables.none());
     declarations.module().effects().report(diagnostics);
@@ -36,12 +44,20 @@ public final class Checker {
   public static Optional<CheckedProgram> program(SourceUnit.Playbook unit, ModuleSource modules,
       boolean hasOtherLibrary, Diagnostics diagnostics) {
     var program = program(unit, DeclarationChecker.declare(unit, modules, diagnostics), hasOtherLibrary);
+    program.ifPresent(checked -> IdleMembers.check(checked, diagnostics));
     program.ifPresent(checked -> UnavailableCalls.check(checked, diagnostics));
     return diagnostics.hasErrors() ? Optional.empty() : program;
   }
 
-  /** Checks a playbook that another imports, and returns what that one gets of it. */
-  public static CheckedModule imported(SourceUnit.Playbook unit, ModuleSource modules, Diagnostics diagnostics) {
+  /** Checks a file that another imports, and returns what that one gets of it. */
+  public static CheckedModule imported(SourceUnit unit, ModuleSource modules, Diagnostics diagnostics) {
+    return switch (unit) {
+      case SourceUnit.Module module -> wholeModule(module, modules, diagnostics);
+      case SourceUnit.Playbook playbook -> importablePart(playbook, modules, diagnostics);
+    };
+  }
+
+  private static CheckedModule importablePart(SourceUnit.Playbook unit, ModuleSource modules, Diagnostics diagnostics) {
     var declarations = DeclarationChecker.declare(unit, modules, diagnostics);
     program(unit, declarations, false);
     declarations.module().keepImportable(unit);

@@ -35,7 +35,6 @@ final class DeclarationChecker {
   private final ModuleSource modules;
   private final Diagnostics diagnostics;
   private final List<DeclarationChecker> bindings = new ArrayList<>();
-  private final List<Members> members = new ArrayList<>();
   private final TypeResolver types;
   /** The module's name in signatures. */
   private final String owner;
@@ -72,11 +71,11 @@ final class DeclarationChecker {
     unit.members().stream().filter(SourceUnit.Member::isOpaque).map(member -> member.name().text())
         .forEach(name -> module.aliases().put(name, new Type.RecordOf(name)));
     types.declare();
-    unit.uses().stream().filter(use -> use.bindings().isPresent()).forEach(use -> bind(use).ifPresent(members::add));
+    unit.uses().stream().filter(use -> use.bindings().isPresent()).forEach(use -> bind(use).ifPresent(module.members()::add));
     declareFunctions();
     Exports.declare(module, diagnostics);
-    members.forEach(Members::bindFunctions);
-    members.forEach(Members::exportProvided);
+    module.members().forEach(Members::bindFunctions);
+    module.members().forEach(Members::exportProvided);
   }
 
   /** Replaces an interface with a copy in which its types are this file's. */
@@ -190,7 +189,6 @@ final class DeclarationChecker {
 
   /** Checks the bodies. {@code globals} is what every function of the file sees: a playbook's parameters and groups. */
   void bodies(Variables globals) {
-    members.forEach(Members::warnOfMisspellings);
     allBodies(globals);
     // A member that doesn't fit would cause errors in the interface's file.
     if (!diagnostics.hasErrors()) {

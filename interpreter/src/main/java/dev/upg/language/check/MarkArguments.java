@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 record MarkArguments(CheckedFunction function, Marks written) {
   private static final int MANY = Integer.MAX_VALUE;
 
-  private enum Type { NODE, FUNCTION, CHECK, STEP, NEED, DURATION, PARAMETER, FIELD, VERSION, TEXT }
+  private enum Type { NODE, FUNCTION, MEMBER, CHECK, STEP, NEED, DURATION, PARAMETER, FIELD, VERSION, TEXT }
 
   /** @param rest the type of every argument after the first */
   private record Form(String usage, int least, int most, Type first, Type rest) {}
 
   private static Form form(Mark.Kind kind) {
     return switch (kind) {
-      case DISRUPTS, STARTS, DRAINS, FINALIZES, DESTROYS, CLUSTER, HARMFUL, DUE, SHARDED, STATUS, INTERNAL ->
+      case DISRUPTS, STARTS, DRAINS, FINALIZES, DESTROYS, CLUSTER, HARMFUL, DUE, SHARDED, STATUS, ADDED, INTERNAL ->
         new Form("", 0, 0, Type.TEXT, Type.TEXT);
       case INTERLOCK -> new Form(" [PROBE[, PROBE]]", 0, 2, Type.CHECK, Type.CHECK);
       case ROLLBACK -> new Form(" PLAYBOOK", 0, MANY, Type.TEXT, Type.TEXT);
@@ -44,6 +44,7 @@ record MarkArguments(CheckedFunction function, Marks written) {
       case AFTER -> new Form(" NAME, …", 1, MANY, Type.FUNCTION, Type.FUNCTION);
       case NEEDS -> new Form(" NAME, … [for GROUP, …]", 1, MANY, Type.NEED, Type.NEED);
       case VERSIONS -> new Form(" PARAMETER FROM [TO]", 2, 3, Type.PARAMETER, Type.VERSION);
+      case REQUIRES -> new Form(" MEMBER, …", 1, MANY, Type.MEMBER, Type.MEMBER);
       case UNAVAILABLE -> new Form(" WHY", 1, MANY, Type.TEXT, Type.TEXT);
       case DEPRECATED -> new Form(" [use NAME] WHY", 1, MANY, Type.TEXT, Type.TEXT);
     };
@@ -79,6 +80,7 @@ record MarkArguments(CheckedFunction function, Marks written) {
               .flatMap(report -> report.function("Status").stream())
               .anyMatch(status -> status.signature().result().equals(function.signature().result())),
           "needs a probe that returns a `report.Status`");
+      case REQUIRES, ADDED -> unless(function.isMember(), "needs a member of an interface");
       case ROLLBACK -> Optional.of("belongs above `playbook`");
       default -> Optional.empty();
     };
@@ -97,6 +99,8 @@ record MarkArguments(CheckedFunction function, Marks written) {
           : Optional.of("needs `@gate` on the same function");
       case STEP -> among(Stream.of(Mark.Step.values()).map(Mark.Step::word), word, "not a step of a rolling change");
       case NEED -> Mark.Step.named(word).isPresent() ? Optional.empty() : problem(Type.FUNCTION, word);
+      case MEMBER -> among(function.module().functions().values().stream().filter(CheckedFunction::isMember)
+          .map(member -> member.signature().name()), word, "not a function among the members of this interface");
       case CHECK -> among(
           function.module().functions().values().stream().map(CheckedFunction::signature).filter(this::canRepeatCheck)
               .map(Signature::name),

@@ -5,13 +5,15 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.parse.Parser;
+import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Name;
+import dev.upg.language.tree.Node;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.type.Signature;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Types;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -122,10 +124,13 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
         continue;
       }
       var found = host.function(target(name));
+      if (found.flatMap(own -> whyOnlyNamesake(member, own)).isPresent()) {
+        continue;
+      }
       if (found.isPresent()) {
         var sources = sources(member.signature(), found.get().signature());
         binding.bound().put(member, new Bound(found.get(), sources));
-        mismatch(member.signature(), found.get().signature(), sources)
+        mismatch(member.signature(), found.get().signature())
             .ifPresent(why -> diagnostics.add(misfit(name, why)
                 .help("Declare it as `" + header(member) + "`. It may leave out parameters that it doesn't need.")));
       } else if (one.isRequired() || named(name).isPresent()) {
@@ -134,28 +139,32 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
     }
   }
 
-  /** A misspelled optional member would silently leave the default in place. */
-  void warnOfMisspellings() {
-    var uncalled = host.functions().values().stream()
-        .filter(own -> !own.isPrivate() && binding.function(own.signature().name()).isEmpty() && !host.passesOn(own))
-        .toList();
-    template.unit().members().stream().filter(one -> !one.isRequired() && named(one.name().text()).isEmpty())
-        .map(one -> binding.functions().get(one.name().text()))
-        .filter(member -> member != null && !binding.bound().containsKey(member))
-        .forEach(member -> warnOfMisspelling(member, uncalled));
+  /** Why a function with the name of an {@code @added} member is taken to be older than that member, and stays the file's own. */
+  Optional<String> whyOnlyNamesake(CheckedFunction member, CheckedFunction own) {
+    var name = member.signature().name();
+    if (host.isLibrary() || !isAddedAndUnnamed(member)) {
+      return Optional.empty();
+    }
+    boolean isBound = use.bindings().orElseThrow().stream().anyMatch(other -> other.target().text().equals(name));
+    boolean isUsed = isBound || Children.any(host.unit(), node -> refersTo(node, name)
+        && !own.declaration().span().contains(node.span()));
+    return isUsed ? Optional.of("this file uses it itself") : mismatch(member.signature(), own.signature());
   }
 
-  private void warnOfMisspelling(CheckedFunction member, List<CheckedFunction> uncalled) {
-    var name = member.signature().name();
-    var unused = uncalled.stream()
-        .filter(own -> own.signature().kind() == member.signature().kind()
-            && mismatch(member.signature(), own.signature(), sources(member.signature(), own.signature())).isEmpty())
-        .map(own -> own.signature().name()).toList();
-    Spelling.nearest(name, unused).flatMap(host::function).ifPresent(own -> diagnostics.add(Diagnostic
-        .warning(Code.BAD_MEMBER, "`" + template.name() + "` doesn't call `" + own.signature().name() + "`",
-            own.declaration().name().span(),
-            "did you mean `" + name + "`?")
-        .help("Rename it: to `" + name + "` if it is that member, or else to something different.")));
+  /** Whether it is an {@code @added} member that the block of {@code implements} doesn't mention. */
+  boolean isAddedAndUnnamed(CheckedFunction member) {
+    return member.marks().has(Mark.Kind.ADDED) && named(member.signature().name()).isEmpty();
+  }
+
+  /** It goes by names, because calls are resolved only once the members are bound. */
+  private boolean refersTo(Node node, String function) {
+    return switch (node) {
+      case Declaration.Export export -> export.module().isEmpty() && export.target().text().equals(function);
+      case Expression.Call call when call.callee() instanceof Expression.Member method ->
+        method.name().text().equals(function) && !host.uses().containsKey(method.target().span().text());
+      case Expression.Call call -> call.callee().span().text().equals(function);
+      default -> false;
+    };
   }
 
   /** Offers the interface's public functions as the file's own, unless it declares their names or binds a private record. */
@@ -182,14 +191,24 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
           .filter(at -> !taken.contains(offered.get(at)) && !sources.contains(at)
               && Types.accepts(parameter.type(), member.parameters().get(at).type()))
           .boxed().toList();
-      sources.add(offered.contains(parameter.name()) || parameter.optional() || fitting.size() != 1
-          ? offered.indexOf(parameter.name())
-          : fitting.getFirst());
+      int named = namesake(parameter, member);
+      sources.add(named >= 0 || parameter.optional() || fitting.size() != 1 ? named : fitting.getFirst());
     }
     return sources;
   }
 
-  private Optional<String> mismatch(Signature member, Signature own, List<Integer> sources) {
+  /** The position of the member's parameter of this name, or -1. One with a default may be newer than the file, so its type must fit too. */
+  private static int namesake(Signature.Parameter own, Signature member) {
+    int at = CallChecker.parameterNames(member).indexOf(own.name());
+    if (at < 0) {
+      return -1;
+    }
+    var offered = member.parameters().get(at);
+    return offered.optional() && !Types.accepts(own.type(), offered.type()) ? -1 : at;
+  }
+
+  Optional<String> mismatch(Signature member, Signature own) {
+    var sources = sources(member, own);
     if (own.kind() == Signature.Kind.RECORD
         || (own.kind() == Signature.Kind.SCOPE) != (member.kind() == Signature.Kind.SCOPE)
         || own.kind().effect().compareTo(member.kind().effect()) > 0) {
@@ -226,7 +245,7 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
   }
 
   /** The member's signature with the file's names. */
-  private String header(CheckedFunction member) {
+  String header(CheckedFunction member) {
     var parameters = member.parameters().stream()
         .map(parameter -> parameter.name().text() + ": " + parameter.type().span().text()).toList();
     var result = member.declaration() instanceof Declaration.Function function

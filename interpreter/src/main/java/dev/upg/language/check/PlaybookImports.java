@@ -4,7 +4,9 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.Span;
+import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.SourceUnit;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,21 +28,17 @@ final class PlaybookImports {
     playbook.unit().groups().forEach(group -> kinds.put(group.name().span(), "group"));
     playbook.unit().declarations().stream().filter(PlaybookImports::isParameter)
         .forEach(parameter -> kinds.put(parameter.name().span(), "parameter"));
-    var direct = new HashMap<CheckedFunction, Obstacle>();
-    playbook.variableUses().forEach((use, declared) -> {
-      var kind = kinds.get(declared);
-      if (kind != null) {
-        playbook.functionAt(use).ifPresent(function -> direct.putIfAbsent(function, new Obstacle(kind, use)));
-      }
-    });
-    if (direct.isEmpty()) {
-      return Map.of();
-    }
     var all = new HashMap<CheckedFunction, Obstacle>();
-    playbook.reachableFunctions().filter(function -> function.module().host() == playbook)
-        .forEach(function -> Reach.from(function, module -> module.host() == playbook).functions().stream()
-            .filter(direct::containsKey).findFirst().map(direct::get)
-            .ifPresent(obstacle -> all.put(function, obstacle)));
+    for (var function : playbook.reachableFunctions().filter(one -> one.module().host() == playbook).toList()) {
+      for (var part : Reach.from(function, module -> module.host() == playbook).parts()) {
+        for (var use : Children.all(part.code(), Expression.NameUse.class)) {
+          var kind = kinds.get(playbook.variableUses().get(use.span()));
+          if (kind != null) {
+            all.putIfAbsent(function, new Obstacle(kind, use.span()));
+          }
+        }
+      }
+    }
     return all;
   }
 

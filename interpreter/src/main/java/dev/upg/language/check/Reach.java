@@ -1,10 +1,12 @@
 package dev.upg.language.check;
 
+import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,9 +16,10 @@ import java.util.function.Predicate;
 public final class Reach {
   private final Predicate<CheckedModule> follows;
   private final Set<CheckedFunction> functions = new LinkedHashSet<>();
+  private final Set<Span> environments = new HashSet<>();
   private final List<Part> parts = new ArrayList<>();
 
-  /** A statement or a declaration, and the module that resolves its calls. */
+  /** A statement, a declaration or the variables of a file's {@code env}, and the module that resolves its calls. */
   public record Part(Node code, CheckedModule module) {}
 
   private Reach(Predicate<CheckedModule> follows) {
@@ -57,6 +60,13 @@ public final class Reach {
       var part = parts.get(i);
       for (var call : Children.all(part.code(), Expression.Call.class)) {
         part.module().called(call).ifPresent(this::add);
+      }
+      for (var command : Children.all(part.code(), Expression.RemoteCommand.class)) {
+        for (var env : command.inherited()) {
+          if (!part.code().span().contains(env.span()) && environments.add(env.span())) {
+            parts.add(new Part(env, part.module()));
+          }
+        }
       }
     }
     return this;

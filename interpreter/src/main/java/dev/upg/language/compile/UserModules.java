@@ -10,7 +10,6 @@ import dev.upg.language.library.Library;
 import dev.upg.language.parse.Parser;
 import dev.upg.language.parse.SourceReader;
 import dev.upg.language.source.SourceFile;
-import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.SourceUnit.Use;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -156,10 +155,7 @@ final class UserModules implements ModuleSource {
     }
     open.add(file);
     try {
-      return Optional.of(switch (unit.get()) {
-        case SourceUnit.Module module -> Checker.module(module, this, diagnostics);
-        case SourceUnit.Playbook playbook -> Checker.imported(playbook, this, diagnostics);
-      });
+      return Optional.of(Checker.imported(unit.get(), this, diagnostics));
     } finally {
       open.removeLast();
     }

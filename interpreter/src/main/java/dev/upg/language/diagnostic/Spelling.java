@@ -25,6 +25,11 @@ public final class Spelling {
         .min(Comparator.comparingInt(Candidate::distance).thenComparing(Candidate::name)).map(Candidate::name);
   }
 
+  /** Whether the names differ in at most one letter, or in the order of two. */
+  public static boolean isTypo(String name, String known) {
+    return LevenshteinDistance.getDefaultInstance().apply(name, known) <= 1 || isSwapped(name, known);
+  }
+
   /** Whether two letters beside each other have changed places, the most common slip of all. */
   private static boolean isSwapped(String name, String known) {
     int at = Arrays.mismatch(name.toCharArray(), known.toCharArray());

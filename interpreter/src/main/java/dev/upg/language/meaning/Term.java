@@ -17,7 +17,6 @@ import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TemplatePart;
 import dev.upg.language.type.Effect;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -176,7 +175,8 @@ public final class Term {
   public Optional<Term> definition() {
     return !(node instanceof Expression.NameUse use) ? Optional.empty() : switch (declaration()) {
       case Statement.Let let -> Optional.of(at(let.value()));
-      case Parameter ignored -> Optional.ofNullable(arguments.get(use.name()));
+      case Parameter parameter ->
+        Optional.ofNullable(arguments.get(use.name())).or(() -> LoopActions.argument(parameter, module));
       default -> Optional.empty();
     };
   }
@@ -201,6 +201,19 @@ public final class Term {
       return param.defaultValue().map(value::at).orElse(value);
     }
     return value.result().map(Term::byDefault).orElse(value);
+  }
+
+  /** For a field of a record, the argument of that name in the call that made the record. */
+  public Optional<Term> fieldSource() {
+    return node instanceof Expression.Member field
+        ? at(field.target()).source().argument(field.name().text())
+        : Optional.empty();
+  }
+
+  /** Like {@link #byDefault}, and also through the fields of records. */
+  public Term source() {
+    var value = byDefault();
+    return value.fieldSource().map(Term::source).orElse(value);
   }
 
   /** What this call returns, if the user's function does nothing else. */

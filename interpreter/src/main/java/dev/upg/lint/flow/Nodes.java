@@ -7,6 +7,7 @@ import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Parameter;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +27,9 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
     var value = list.byDefault();
     if (value.declaration() instanceof Declaration.Group group) {
       return Optional.of(new Nodes(group, List.of()));
+    }
+    if (value.node() instanceof Expression.Member field && value.at(field.target()).declaration() instanceof Parameter) {
+      return value.fieldSource().map(Term::source).flatMap(Nodes::of).or(() -> namedLike(field, value));
     }
     if (value.node() instanceof Expression.Binary sum && sum.operator() == BinaryOperator.ADD) {
       return ofOneGroup(value.parts(part -> !part.calls(function -> !function.module().name().equals("list"))
@@ -50,7 +54,7 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
   private static Optional<Nodes> traced(Term list) {
     var value = list.byDefault();
     if (value.node() instanceof Expression.Member field) {
-      return value.at(field.target()).byDefault().argument(field.name().text()).flatMap(Nodes::traced);
+      return value.fieldSource().flatMap(Nodes::traced).or(() -> namedLike(field, value));
     }
     if (value.calls("where", "map", "sort_by")) {
       return traced(value.arguments().getFirst())
@@ -59,6 +63,16 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
     return of(value).or(() -> value.called()
         .filter(function -> function.module().isLibrary() && Commands.holdsNode(function.signature().result()))
         .flatMap(any -> ofOneGroup(value.parts(), List.of(value))));
+  }
+
+  /** Of the groups that a record is made from, the one that has the field's name: {@code meta} for {@code cluster.metas}. */
+  private static Optional<Nodes> namedLike(Expression.Member field, Term context) {
+    if (context.fieldSource().isPresent()) {
+      return Optional.empty();
+    }
+    return groups(context.at(field.target()).parts()).stream()
+        .filter(group -> List.of(group.name().text(), group.name().text() + "s").contains(field.name().text()))
+        .findFirst().map(group -> new Nodes(group, List.of()));
   }
 
   private static Optional<Nodes> ofOneGroup(List<Term> parts, List<Term> filters) {

@@ -8,6 +8,7 @@ import dev.upg.language.command.Invocation;
 import dev.upg.language.meaning.Bodies;
 import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.language.meaning.Checks;
+import dev.upg.language.meaning.LoopActions;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.source.Span;
@@ -34,7 +35,7 @@ public final class Trace {
   /**
    * One statement, call or command.
    *
-   * @param site where to report it: the outermost call that leads to it
+   * @param site where to report it: the outermost call that leads to it, other than one of {@link LoopActions}
    * @param around the loops, {@code if}s, scopes and {@code try}s that it is in, the innermost last
    */
   public record Event(int index, Term term, Span site, List<Term> around) {
@@ -143,8 +144,10 @@ public final class Trace {
     if (term.node() instanceof Statement || term.node() instanceof Expression.RemoteCommand
         || term.called().isPresent()) {
       events.add(new Event(events.size(), term, site, around));
-      term.callee().ifPresent(callee -> Bodies.statements(callee.node())
-          .forEach(statement -> add(callee.at(statement), Optional.of(site), around)));
+      term.callee().ifPresent(callee -> {
+        var inner = LoopActions.callOf(callee.node().span(), playbook).isPresent() ? outer : Optional.of(site);
+        Bodies.statements(callee.node()).forEach(statement -> add(callee.at(statement), inner, around));
+      });
     }
   }
 

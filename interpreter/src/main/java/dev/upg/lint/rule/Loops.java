@@ -6,6 +6,7 @@ import dev.upg.language.meaning.Bodies;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
@@ -90,11 +91,12 @@ final class Loops {
 
   /** One loop that takes down servers of several groups: a batch, or the order, may take the last one of a role. */
   static void mixedRoles(Foreach loop, Place at) {
-    if (at.program().isEmpty() || !(at.term(loop.items()).byDefault().node() instanceof Expression.Binary sum)) {
+    var items = at.term(loop.items()).byDefault();
+    if (!(items.node() instanceof Expression.Binary sum)) {
       return;
     }
-    var groups = Children.all(sum, Expression.NameUse.class).stream().map(Expression.NameUse::name)
-        .filter(at.program().get().groups()::containsKey).distinct().toList();
+    var groups = Nodes.groups(Children.all(sum, Expression.class).stream().map(part -> items.at(part).source()).toList())
+        .stream().map(group -> group.name().text()).toList();
     if (groups.size() > 1 && disrupts(loop, at)) {
       at.report("One loop takes down servers of several roles", loop.items().span(),
           String.join(" and ", groups.stream().map(name -> "`" + name + "`").toList()) + " are in the same loop",
@@ -128,10 +130,10 @@ final class Loops {
   /** Told by the inventory: nodes that go down side by side are on one host, so whatever happens to the host happens to all. */
   static void shareHost(Foreach loop, Place at) {
     if (loop.sizes().isEmpty() || loop.spreadBy().isPresent() || loop.isRestricted()
-        || !(loop.items() instanceof Expression.NameUse use) || !disrupts(loop, at)) {
+        || !(at.term(loop.items()).source().declaration() instanceof Declaration.Group group) || !disrupts(loop, at)) {
       return;
     }
-    var hosts = at.hostsOf(use.name()).orElse(List.of());
+    var hosts = at.hostsOf(group.name().text()).orElse(List.of());
     var shared = hosts.stream().filter(host -> hosts.indexOf(host) != hosts.lastIndexOf(host)).distinct().toList();
     if (!shared.isEmpty()) {
       at.report("Nodes in the same batch may share a host", loop.items().span(),

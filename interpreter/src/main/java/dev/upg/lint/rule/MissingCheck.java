@@ -1,11 +1,14 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.check.Mark;
+import dev.upg.language.meaning.Bodies;
+import dev.upg.language.meaning.LoopActions;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Name;
+import dev.upg.language.tree.Node;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.type.Type;
@@ -13,6 +16,7 @@ import dev.upg.lint.Place;
 import dev.upg.lint.flow.Trace;
 import java.util.HashSet;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A step that runs without the check that its {@code @needs} mark names, or after a check that nothing enforces. */
 final class MissingCheck {
@@ -55,13 +59,19 @@ final class MissingCheck {
 
   /** The names that hold the result of a check and are never read, although a change follows. */
   static List<Name> unenforced(SourceUnit.Playbook playbook, Place at) {
-    return playbook.statements().stream().flatMap(statement -> Children.all(statement, Statement.Let.class).stream())
+    var actions = playbook.declarations().stream().filter(one -> LoopActions.callOf(one.span(), at.module()).isPresent());
+    return Stream.concat(Stream.of(playbook), actions).flatMap(body -> unenforcedIn(body, at)).toList();
+  }
+
+  private static Stream<Name> unenforcedIn(Node body, Place at) {
+    var statements = Bodies.statements(body);
+    return statements.stream().flatMap(statement -> Children.all(statement, Statement.Let.class).stream())
         .filter(let -> !let.name().text().startsWith("_") && Children.any(let.value(), part -> isCheck(at.term(part))))
-        .filter(let -> !Children.any(playbook, part -> part instanceof Expression.NameUse use
+        .filter(let -> !Children.any(body, part -> part instanceof Expression.NameUse use
             && use.name().equals(let.name().text()) && at.term(use).declaration().span().equals(let.span())))
-        .filter(let -> playbook.statements().stream().anyMatch(
+        .filter(let -> statements.stream().anyMatch(
             later -> Children.any(later, part -> part.span().start() >= let.span().end() && at.term(part).isChange())))
-        .map(Statement.Let::name).toList();
+        .map(Statement.Let::name);
   }
 
   private static boolean isCheck(Term call) {

@@ -51,13 +51,13 @@ final class UnusedName {
         .filter(one -> at.program().isPresent() || one.name().text().startsWith("_"))
         .filter(one -> !uses.all.contains(one.name().text()) && !isStatus(one, at) && !repeatsCheck(one, at))
         .forEach(one -> report(one.name(), kind(one), List.of(), at));
+    var unused = new LinkedHashMap<Name, List<Edit>>();
+    unit.declarations().forEach(declaration -> unused.putAll(uses.unusedIn(declaration)));
     if (unit instanceof SourceUnit.Playbook playbook) {
-      var unused = uses.unusedIn(playbook);
+      unused.putAll(uses.unusedIn(playbook));
       MissingCheck.unenforced(playbook, at).forEach(unused::remove);
-      unused.forEach((name, fix) -> report(name, "name", fix, at));
     }
-    unit.declarations()
-        .forEach(declaration -> uses.unusedIn(declaration).forEach((name, fix) -> report(name, "name", fix, at)));
+    unused.forEach((name, fix) -> report(name, "name", fix, at));
   }
 
   /** upg itself calls such a probe. */

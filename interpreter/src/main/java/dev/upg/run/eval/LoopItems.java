@@ -12,10 +12,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Which items a {@code foreach} takes, and in which order: {@code --limit}, {@code where}, {@code order by}. */
 public final class LoopItems {
@@ -92,17 +92,37 @@ public final class LoopItems {
 
   /** The loop's group, if another group has one of its nodes with other variables, and so with another server. Otherwise empty. */
   public static String role(Foreach loop, Frame frame) {
-    var groups = frame.program().bound().groups();
-    if (frame.isDetail() || !(loop.items() instanceof Expression.NameUse name) || !groups.containsKey(name.name())) {
+    if (frame.isDetail() || !frame.isInPlaybook()) {
       return "";
     }
-    var own = new HashMap<String, Map<String, Value>>();
-    nodes(frame, name.name()).forEach(node -> own.put(node.name(), node.variables()));
-    return groups.keySet().stream().flatMap(group -> nodes(frame, group))
-        .anyMatch(node -> !own.getOrDefault(node.name(), node.variables()).equals(node.variables())) ? name.name() : "";
+    return group(loop.items(), frame).filter(group -> sharesNodes(group, frame)).orElse("");
   }
 
-  private static Stream<Value.NodeRef> nodes(Frame frame, String group) {
-    return frame.environment().has(group) ? frame.environment().get(group).nodes().stream() : Stream.empty();
+  /** The group that a list names, or that a variable or its field holds. */
+  private static Optional<String> group(Expression list, Frame frame) {
+    var globals = frame.program().globals();
+    var matching = held(list, frame).stream().flatMap(
+        value -> frame.program().bound().groups().keySet().stream().filter(group -> globals.get(group).equals(value)))
+        .toList();
+    return matching.stream().filter(list.span().text()::equals).findFirst().or(() -> matching.stream().findFirst());
+  }
+
+  private static Optional<Value> held(Expression path, Frame frame) {
+    if (path instanceof Expression.NameUse name && frame.environment().has(name.name())) {
+      return Optional.of(frame.environment().get(name.name()));
+    }
+    if (path instanceof Expression.Member field) {
+      return held(field.target(), frame).filter(Value.Fields.class::isInstance)
+          .map(record -> ((Value.Fields) record).values().get(field.name().text()));
+    }
+    return Optional.empty();
+  }
+
+  private static boolean sharesNodes(String group, Frame frame) {
+    var globals = frame.program().globals();
+    var own = new HashMap<String, Map<String, Value>>();
+    globals.get(group).nodes().forEach(node -> own.put(node.name(), node.variables()));
+    return frame.program().bound().groups().keySet().stream().flatMap(other -> globals.get(other).nodes().stream())
+        .anyMatch(node -> !own.getOrDefault(node.name(), node.variables()).equals(node.variables()));
   }
 }

@@ -66,6 +66,12 @@ public enum LoopRole {
             && other.span().end() <= same.getLast().span().start());
   }
 
+  /** Whether this declares an action of a playbook with a loop that restarts servers. Its statements count as the playbook's own. */
+  public static boolean isRollingAction(Node code, CheckedModule module) {
+    return module.isPlaybook() && code instanceof Declaration.Function
+        && Children.any(code, part -> part instanceof Foreach loop && of(loop, module) == ROLLS);
+  }
+
   static boolean isNested(Foreach loop, CheckedModule module) {
     return !around(loop, module).isEmpty();
   }

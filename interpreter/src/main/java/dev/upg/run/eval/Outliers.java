@@ -9,6 +9,7 @@ import dev.upg.language.tree.Node;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.history.WayBack;
+import dev.upg.run.state.Position;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -57,8 +58,16 @@ final class Outliers {
 
   /** Whether it reads the parameter in which a rollback gets the version to return to. */
   private static boolean asksForVersion(Expression part, Frame inside) {
-    return namesVersion(part) || Term.of(part, inside.module())
+    return getsVersion(part, inside.environment()) || Term.of(part, inside.module())
         .reaches(function -> !function.module().isLibrary() && namesVersion(function.declaration()));
+  }
+
+  /** Also through the arguments of the actions around it. */
+  private static boolean getsVersion(Expression code, Environment names) {
+    return namesVersion(code) || Children.all(code, Expression.NameUse.class).stream()
+        .flatMap(use -> names.origin(use.name()).stream()).filter(origin -> origin.position().equals(Position.NOWHERE))
+        .filter(argument -> argument.value() instanceof Expression.NameUse)
+        .anyMatch(argument -> getsVersion(argument.value(), argument.names()));
   }
 
   private static boolean namesVersion(Node code) {

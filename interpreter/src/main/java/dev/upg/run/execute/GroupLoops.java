@@ -1,7 +1,9 @@
 package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedProgram;
-import dev.upg.language.tree.Expression;
+import dev.upg.language.meaning.Bodies;
+import dev.upg.language.meaning.Term;
+import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.run.history.RemainingNodes;
@@ -9,7 +11,6 @@ import dev.upg.run.journal.Step;
 import dev.upg.run.state.Position;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -18,37 +19,50 @@ import java.util.Set;
  * group, which is another role of the nodes. Later ones typically take the nodes that the first has left out.
  */
 public final class GroupLoops {
-  private final CheckedProgram program;
   private final Map<String, String> groups = new LinkedHashMap<>();
   private final Set<String> changed = new HashSet<>();
 
-  private GroupLoops(CheckedProgram program) {
-    this.program = program;
-  }
+  private GroupLoops() {}
 
   /** The names of the groups by the places of the loops. */
   public static Map<String, String> of(CheckedProgram program) {
-    var loops = new GroupLoops(program);
-    loops.add(program.unit().statements(), Position.START);
+    var loops = new GroupLoops();
+    loops.add(Term.of(program.unit(), program.module()), Position.START);
     return loops.groups;
   }
 
-  private void add(List<Statement> statements, Position block) {
+  private void add(Term body, Position block) {
+    var statements = Bodies.statements(body.node());
     for (int i = 0; i < statements.size(); i++) {
       var place = block.statement(i);
       switch (statements.get(i)) {
-        case Foreach loop when loop.items() instanceof Expression.NameUse name
-            && program.groups().containsKey(name.name()) -> {
-          boolean isFirst = Purposes.maySend(loop.body(), program.module()) && changed.add(name.name());
-          if (isFirst || loop.where().isEmpty()) {
-            groups.put(place.place().toString(), name.name() + (loop.where().isEmpty() ? "" : RemainingNodes.FILTERED));
-          }
-        }
-        case Statement.Step step -> add(step.body().statements(), place);
-        case Statement.Guard guard -> add(guard.body().statements(), place);
-        case Statement.With with -> add(with.body().statements(), place.then(Step.Part.BODY));
+        case Foreach loop -> addLoop(loop, body, place);
+        case Statement.Step step -> add(body.at(step.body()), place);
+        case Statement.Guard guard -> add(body.at(guard.body()), place);
+        case Statement.With with -> add(body.at(with.body()), place.then(Step.Part.BODY));
+        case Statement.Evaluate evaluate -> addCall(body.at(evaluate.expression()), place);
         default -> {
         }
+      }
+      if (Purposes.mayReturn(statements.get(i))) {
+        return;
+      }
+    }
+  }
+
+  private void addCall(Term call, Position place) {
+    if (call.isChange()) {
+      call.callee().filter(action -> action.module().isPlaybook())
+          .ifPresent(action -> add(action, place.then(new Step.Call(call.calledName(), 0))));
+    }
+  }
+
+  private void addLoop(Foreach loop, Term context, Position place) {
+    if (context.at(loop.items()).source().declaration() instanceof Declaration.Group group && !Purposes.mayReturn(loop)) {
+      var name = group.name().text();
+      boolean isFirst = Purposes.maySend(loop.body(), context.module()) && changed.add(name);
+      if (isFirst || loop.where().isEmpty()) {
+        groups.put(place.place().toString(), name + (loop.where().isEmpty() ? "" : RemainingNodes.FILTERED));
       }
     }
   }

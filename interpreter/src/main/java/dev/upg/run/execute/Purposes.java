@@ -2,6 +2,8 @@ package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.check.Reach;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
@@ -14,6 +16,7 @@ import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Types;
 import dev.upg.run.eval.Frame;
+import dev.upg.run.eval.LoopRole;
 import dev.upg.run.journal.Entry.Look.Use;
 import dev.upg.run.state.Position.Purpose;
 import java.util.HashSet;
@@ -137,9 +140,15 @@ final class Purposes {
   static boolean isHelper(Foreach loop, Frame frame) {
     var playbook = frame.context().program().bound().program();
     return frame.node().isPresent() || frame.isInLibraryDetail()
-        || (!frame.isInPlaybook() && frame.module().unit().members().isEmpty()
-            && playbook.unit().statements().stream().anyMatch(statement -> Children.any(statement,
-                node -> node instanceof Foreach own && maySend(own.body(), playbook.module()))));
+        || (!frame.isInPlaybook() && frame.module().unit().members().isEmpty() && hasOwnLoop(playbook));
+  }
+
+  /** A loop in one of its actions counts only if it restarts servers: any other may well serve a module's loop. */
+  private static boolean hasOwnLoop(CheckedProgram playbook) {
+    return Reach.from(playbook, CheckedModule::isPlaybook).parts().stream()
+        .anyMatch(part -> part.code() instanceof Statement
+            ? Children.any(part.code(), node -> node instanceof Foreach own && maySend(own.body(), part.module()))
+            : LoopRole.isRollingAction(part.code(), part.module()));
   }
 
   static boolean mayReturn(Node part) {

@@ -37,7 +37,7 @@ final class StatusProbe implements HealthCheck {
   /** That of a module, if a call of one of its functions has all its arguments: those of the same name and type. */
   static Optional<StatusProbe> of(CheckedModule module, List<Signature.Parameter> parameters, List<Value> values,
       Frame frame) {
-    return module.functions().values().stream().filter(function -> function.marks().has(Mark.Kind.STATUS)).findFirst()
+    return module.usableFunctions().filter(function -> function.marks().has(Mark.Kind.STATUS)).findFirst()
         .flatMap(function -> {
           var wanted = function.signature().parameters();
           var arguments = new HashMap<String, Value>();

@@ -43,6 +43,19 @@ public final class PinnedLibrary {
         .filter(text -> RunIdentity.digest(text).equals(plan.identity().get(RunIdentity.FILE + name))).findFirst();
   }
 
+  /** By file name, the released playbooks that a plan's ready-made playbook imports. */
+  public static Map<String, String> importedPlaybooks(PlanFile plan) {
+    var texts = new HashMap<String, String>();
+    for (var archive : PLAYBOOKS) {
+      read(archive, "").forEach((file, text) -> {
+        if (RunIdentity.digest(text).equals(plan.identity().get(RunIdentity.FILE + file))) {
+          texts.put(file, text);
+        }
+      });
+    }
+    return texts;
+  }
+
   private static Optional<Library> of(Map<String, String> identity, Map<String, String> stored) {
     var names = identity.keySet().stream().filter(key -> key.startsWith(RunIdentity.FILE + Library.PREFIX))
         .map(key -> key.substring(RunIdentity.FILE.length())).collect(Collectors.toSet());

@@ -1,0 +1,170 @@
+package dev.upg.language.check;
+
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.diagnostic.Spelling;
+import dev.upg.language.source.Span;
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.type.Effect;
+import dev.upg.language.type.Signature;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds the functions that seem meant for an interface, but that it never calls. That is an error only in a playbook that relies on the member and
+ * doesn't call the function itself, so a module alone gets warnings.
+ */
+final class IdleMembers {
+  private final List<CheckedModule> files;
+  private final Optional<CheckedProgram> program;
+  private final Diagnostics diagnostics;
+  private final Set<CheckedFunction> called = new HashSet<>();
+
+  private IdleMembers(List<CheckedModule> files, Optional<CheckedProgram> program, Diagnostics diagnostics) {
+    this.files = files;
+    this.program = program;
+    this.diagnostics = diagnostics;
+    for (var file : files) {
+      file.resolutions().values().forEach(call -> call.function().ifPresent(called::add));
+    }
+  }
+
+  static void check(CheckedModule module, Diagnostics diagnostics) {
+    new IdleMembers(List.of(module), Optional.empty(), diagnostics).check();
+  }
+
+  static void check(CheckedProgram program, Diagnostics diagnostics) {
+    var files = program.module().reachableModules().stream()
+        .filter(module -> !module.isLibrary() && module.host() == module).toList();
+    new IdleMembers(files, Optional.of(program), diagnostics).check();
+  }
+
+  private void check() {
+    for (var members : files.stream().flatMap(file -> file.members().stream()).toList()) {
+      for (var declared : members.template().unit().members()) {
+        members.binding().function(declared.name().text()).ifPresent(member -> {
+          var bound = members.binding().bound().get(member);
+          if (bound != null) {
+            checkRequirements(member, bound.function(), members);
+            checkSecondCaller(member, bound.function(), members);
+          } else if (!declared.isRequired()) {
+            checkNamesake(member, members);
+            checkSpelling(member, members);
+          }
+        });
+      }
+    }
+  }
+
+  private void checkRequirements(CheckedFunction member, CheckedFunction own, Members members) {
+    for (var name : member.marks().get(Mark.Kind.REQUIRES).map(Mark::words).orElse(List.of())) {
+      var required = members.binding().function(name).orElseThrow();
+      if (!members.binding().bound().containsKey(required) && !called.contains(own)) {
+        diagnostics.add(finding(reliesOn(own), "`" + member.signature().name() + "` needs `" + name + "`",
+            place(own, members), "without it, `" + members.template().name() + "` never calls this")
+            .help("Add `" + members.header(required) + " { … }`."));
+      }
+    }
+  }
+
+  private void checkSecondCaller(CheckedFunction member, CheckedFunction own, Members members) {
+    if (members.isAddedAndUnnamed(member) && own.signature().kind().effect() == Effect.ACTION && called.contains(own)
+        && isCalledByInterface(own, members)) {
+      diagnostics.add(Diagnostic
+          .warning(Code.BAD_MEMBER, "`" + members.template().name() + "` calls `" + member.signature().name() + "` too",
+              place(own, members), "has the name of a member, and another file calls it")
+          .help("If it is that member, write " + binding(member) + ". Otherwise, rename it."));
+    }
+  }
+
+  private void checkNamesake(CheckedFunction member, Members members) {
+    var name = member.signature().name();
+    members.host().function(name).filter(own -> !own.equals(member))
+        .ifPresent(own -> members.whyOnlyNamesake(member, own).ifPresent(why -> diagnostics.add(Diagnostic
+            .warning(Code.BAD_MEMBER, notCalled(name, members), place(own, members), why)
+            .help("If it is the member `" + members.header(member) + "`, write " + binding(member)
+                + ". Otherwise, rename it."))));
+  }
+
+  private void checkSpelling(CheckedFunction member, Members members) {
+    var wanted = member.signature().name();
+    for (var declaration : members.host().unit().declarations()) {
+      var name = declaration.name().text();
+      var own = members.host().function(name).filter(function -> isUnused(function, declaration, members.host()));
+      if (own.isEmpty() || members.binding().function(name).filter(same -> !same.isPrivate()).isPresent()) {
+        continue;
+      }
+      boolean fits = members.mismatch(member.signature(), own.get().signature()).isEmpty();
+      boolean isMisspelled = isMisspelling(name, wanted, fits);
+      boolean isSimilar = fits && own.get().signature().kind() == member.signature().kind() && !own.get().isPrivate()
+          && !(declaration instanceof Declaration.Export) && Spelling.nearest(wanted, List.of(name)).isPresent();
+      if (isMisspelled || isSimilar) {
+        diagnostics.add(finding(isMisspelled && reliesOn(member), notCalled(name, members), declaration.name().span(),
+            "did you mean `" + wanted + "`?")
+            .help("Rename it: to `" + wanted + "` if it is that member, or else to something different."));
+      }
+    }
+  }
+
+  /** One letter turns a single word into another, as in {@code state} and {@code stage}, so the signature must fit too. */
+  private static boolean isMisspelling(String name, String member, boolean fits) {
+    return letters(name).equals(letters(member))
+        || (Spelling.isTypo(letters(name), letters(member)) && (fits || member.contains("_")));
+  }
+
+  private static String letters(String name) {
+    return name.replace("_", "").toLowerCase(Locale.ROOT);
+  }
+
+  private boolean isUnused(CheckedFunction function, Declaration declaration, CheckedModule file) {
+    boolean isPassedOn = !(declaration instanceof Declaration.Export) && file.passesOn(function);
+    return function.signature().kind() != Signature.Kind.RECORD && !called.contains(function) && !isPassedOn
+        && !function.marks().has(Mark.Kind.STATUS) && file.implemented().stream()
+            .flatMap(binding -> binding.bound().values().stream()).noneMatch(bound -> bound.function().equals(function));
+  }
+
+  /** A run or a plan of an earlier release continues as it began. */
+  private boolean reliesOn(CheckedFunction function) {
+    return program.filter(playbook -> !playbook.hasOtherLibrary() && reach(playbook).functions().contains(function))
+        .isPresent();
+  }
+
+  private boolean isCalledByInterface(CheckedFunction own, Members members) {
+    return program.stream().flatMap(playbook -> reach(playbook).parts().stream())
+        .filter(part -> part.module() == members.binding())
+        .flatMap(part -> Children.all(part.code(), Expression.Call.class).stream())
+        .anyMatch(call -> members.binding().called(call).equals(Optional.of(own)));
+  }
+
+  private static Reach reach(CheckedProgram playbook) {
+    return Reach.from(playbook, module -> !module.host().isLibrary());
+  }
+
+  /** Its name in the implementing file, which may only re-export it. */
+  private static Span place(CheckedFunction own, Members members) {
+    return members.host().unit().declarations().stream().map(Declaration::name)
+        .filter(name -> members.host().function(name.text()).equals(Optional.of(own))).findFirst()
+        .orElse(members.use().name()).span();
+  }
+
+  private static String notCalled(String function, Members members) {
+    return "`" + members.template().name() + "` doesn't call `" + function + "`";
+  }
+
+  private static String binding(CheckedFunction member) {
+    var name = member.signature().name();
+    return "`" + name + " = " + name + "` in the block of `implements`";
+  }
+
+  private static Diagnostic finding(boolean isError, String title, Span at, String label) {
+    return isError
+        ? Diagnostic.error(Code.BAD_MEMBER, title, at, label)
+        : Diagnostic.warning(Code.BAD_MEMBER, title, at, label);
+  }
+}
