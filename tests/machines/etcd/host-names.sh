@@ -49,7 +49,7 @@ for node in "${NODES[@]}"; do on "$node" grep -qz ETCD_LOG_LEVEL "/proc/$(server
 
 upg 0 run --set version=newest --approve finalize
 each is_upgraded etcd-server
-JOB=rollback refuses 'the cluster version has risen' --set "version=$old"
+JOB=rollback refuses 'can then no longer join' --set "version=$old"
 
 require_login
 echo 'password: wrong-secret' > values.yml
