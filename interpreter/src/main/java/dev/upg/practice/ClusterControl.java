@@ -27,7 +27,11 @@ public interface ClusterControl {
     /** {@link ClusterControl#install} works. */
     INSTALLS,
     /** {@link ClusterControl#moveLeader} works. */
-    LEADERS
+    LEADERS,
+    /** The leader can hand over, and {@link ClusterControl#leads} and {@link ClusterControl#elect} work. */
+    ELECTIONS,
+    /** {@link ClusterControl#freeze} works. */
+    FREEZES
   }
 
   Set<Feature> features();
@@ -91,6 +95,31 @@ public interface ClusterControl {
 
   /** Makes another server the leader, and waits until it is. False if that isn't possible now. */
   boolean moveLeader() throws IOException, InterruptedException;
+
+  default boolean leads(String server) throws IOException {
+    return false;
+  }
+
+  /** Makes this server the leader. False if it already is, or doesn't win. */
+  default boolean elect(String server) throws IOException {
+    return false;
+  }
+
+  /** Makes one server hang until {@link #thaw}: it keeps its process, and doesn't respond. False if it has no process. */
+  default boolean freeze(String server) throws IOException {
+    return false;
+  }
+
+  /** The server that hangs. */
+  default Optional<String> frozen() {
+    return Optional.empty();
+  }
+
+  /** Continues the server that hangs, if there is one. */
+  default void thaw() throws IOException {}
+
+  /** Gives all servers time to recover from a hang or an election. */
+  default void awaitHealthy() throws IOException {}
 
   /** Copies the files of the new or the old version over those of a server, without restarting it. */
   default void install(String server, boolean newVersion) throws IOException {

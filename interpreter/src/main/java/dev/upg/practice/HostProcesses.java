@@ -45,8 +45,17 @@ public final class HostProcesses {
 
   /** Kills the servers and abandoned jobs that run in a directory. It spares upg's own children, and a person's shell. */
   public static void killDetached(Path directory) {
-    killAll(() -> pids().filter(pid -> runsIn(pid, directory)).flatMap(pid -> stat(pid).stream())
-        .filter(stat -> !stat.hasTerminal && !isOurs(stat)));
+    killAll(() -> detached(directory));
+  }
+
+  /** The processes that {@link #killDetached} would kill. */
+  static List<ProcessHandle> detachedIn(Path directory) {
+    return detached(directory).flatMap(stat -> ProcessHandle.of(stat.pid).stream()).toList();
+  }
+
+  private static Stream<Stat> detached(Path directory) {
+    return pids().filter(pid -> runsIn(pid, directory)).flatMap(pid -> stat(pid).stream())
+        .filter(stat -> !stat.hasTerminal && !isOurs(stat));
   }
 
   static List<ProcessHandle> runningIn(Path directory) {

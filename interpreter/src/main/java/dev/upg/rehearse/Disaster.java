@@ -46,6 +46,10 @@ public record Disaster(String id, Kind kind, String description, List<Span> path
     LEADER("leader moves before resume"),
     /** A host never responds again, and the operator gives up its nodes. */
     DEAD("node is dead for good"),
+    /** The server whose turn it is becomes the leader before its stop. */
+    ELECTION("next server wins an election"),
+    /** Before a stop, another server stops responding, but keeps its process. */
+    FREEZE("another server hangs"),
     /** Any other script in a practice directory's {@code faults}. */
     FAULT("custom fault"),
     /** Many kills in one run. */

@@ -15,6 +15,8 @@ public record Violation(Invariant invariant, String subject, String message, Opt
   public enum Invariant {
     /** The playbook takes no server down while too many others are down. */
     AVAILABILITY("no more servers down than allowed"),
+    /** Where the leader can hand over, it has done so before its stop. */
+    HAND_OVER("the leader hands over before its stop"),
     /** No restart or unrepeatable change happens more often than in the undisturbed run, and an abort starts nothing new. */
     CHANGED_ONCE("each node changed once"),
     /** Settings end as they started. */

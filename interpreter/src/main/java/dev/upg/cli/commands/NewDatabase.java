@@ -25,8 +25,8 @@ record NewDatabase(Environment environment, Path directory) {
   private static final List<String> OTHERS = List.of("inventory.ini", "tests/hosts.ini",
       "tests/healthy.case", "tests/server-down.case", "practice/cluster.yml", "practice/rollback.yml",
       "practice/assemble", "practice/install", "practice/start", "practice/check", "practice/write", "practice/read",
-      "practice/move-leader", "practice/faults/never-starts", "practice/faults/slow", "practice/toy/toyd",
-      "practice/toy/toyctl");
+      "practice/leads", "practice/move-leader", "practice/faults/never-starts", "practice/faults/slow",
+      "practice/toy/toyd", "practice/toy/toyctl");
 
   int create() {
     var name = Optional.ofNullable(environment.resolve(directory).toAbsolutePath().normalize().getFileName())

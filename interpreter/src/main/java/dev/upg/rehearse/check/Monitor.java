@@ -172,7 +172,7 @@ public final class Monitor {
   }
 
   /** The node that a change is for. It may run elsewhere, such as on an admin host. */
-  private String subject(Entry.Intent intent) {
+  String subject(Entry.Intent intent) {
     return intent.target().or(intent.key()::itemName).filter(nodes::containsValue).or(intent::node).orElse("");
   }
 

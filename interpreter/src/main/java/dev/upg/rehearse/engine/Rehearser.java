@@ -235,6 +235,9 @@ public final class Rehearser implements Stoppable {
           "Server faults were not tried: no server was seen going down. If one does, mark that action `@disrupts`.");
       return lines;
     }
+    if (features.contains(Feature.LEADERS) && !features.contains(Feature.ELECTIONS)) {
+      lines.add("Elections before a stop were not tried: they need a practice directory with a `leads` script.");
+    }
     for (var fault : List.of(ClusterControl.NEVER_STARTS, ClusterControl.SLOW)) {
       if (baseline.restarted().stream().noneMatch(server -> cluster.faults(server).contains(fault))) {
         lines.add("The fault `" + fault + "` was not tried: " + (features.contains(Feature.SIMULATION)

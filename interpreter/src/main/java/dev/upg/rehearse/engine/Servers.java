@@ -4,8 +4,12 @@ import dev.upg.practice.ClusterControl;
 import dev.upg.practice.DirectHost;
 import dev.upg.practice.PracticeState;
 import dev.upg.rehearse.check.Monitor;
+import dev.upg.rehearse.check.Stops;
 import dev.upg.rehearse.inject.Injector;
+import dev.upg.rehearse.plan.Opening;
+import dev.upg.rehearse.plan.Openings;
 import dev.upg.rehearse.plan.Scenario;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import java.io.IOException;
 import java.util.Collection;
@@ -19,6 +23,9 @@ final class Servers implements Injector.Observer {
   private final Monitor monitor;
   private final Story story;
   private final Scenario.ServerEvent event;
+  private final Stops stops;
+  private final Openings openings = new Openings();
+  private final Optional<Interference> interference;
   private boolean pending;
   private boolean struck;
   private boolean healed;
@@ -26,12 +33,16 @@ final class Servers implements Injector.Observer {
   /** A problem of the practice cluster itself. The run must not take it for one of its journal. */
   private Optional<IOException> failure = Optional.empty();
 
-  Servers(ClusterControl cluster, Monitor monitor, Story story, Optional<Scenario.ServerEvent> event)
+  Servers(ClusterControl cluster, Monitor monitor, Stops stops, Story story, Optional<Scenario.ServerEvent> event)
       throws IOException {
     this.cluster = cluster;
     this.monitor = monitor;
     this.story = story;
     this.event = event.orElse(null);
+    this.stops = stops;
+    this.interference = this.event instanceof Scenario.BeforeStop planned
+        ? Optional.of(new Interference(cluster, monitor, story, planned))
+        : Optional.empty();
     this.pending = event.isPresent();
     if (this.event instanceof Scenario.Fault(var name, var server)) {
       cluster.inject(name, server);
@@ -44,6 +55,9 @@ final class Servers implements Injector.Observer {
 
   /** False if the disaster includes something that never happened to its server. */
   synchronized boolean isTriggered(PracticeState state) {
+    if (interference.isPresent()) {
+      return interference.get().hasStruck();
+    }
     // A server that came up although nobody fixed it never had the fault.
     boolean harmless = event instanceof Scenario.Fault fault && fault.name().equals(ClusterControl.NEVER_STARTS)
         && !healed && state.server(fault.server()).running();
@@ -65,6 +79,11 @@ final class Servers implements Injector.Observer {
   public synchronized void recorded(Entry entry) {
     try {
       monitor.on(entry);
+      if (entry instanceof Entry.Intent intent && intent.meaning().takesDown()) {
+        stops.before(intent);
+        endHang();
+      }
+      interfere(openings.on(entry));
       noticeFault();
       if (pending && event instanceof Scenario.Crash(var server, var other)
           && monitor.takedowns().stream().anyMatch(one -> one.node().equals(other))) {
@@ -76,6 +95,38 @@ final class Servers implements Injector.Observer {
       }
     } catch (IOException e) {
       failure = failure.or(() -> Optional.of(e));
+    }
+  }
+
+  void on(RunEvent reported) {
+    interfere(openings.on(reported));
+  }
+
+  private void interfere(Optional<Openings.Moment> moment) {
+    if (moment.isEmpty() || interference.isEmpty()) {
+      return;
+    }
+    synchronized (this) {
+      try {
+        interference.get().at(moment.get());
+      } catch (IOException e) {
+        failure = failure.or(() -> Optional.of(e));
+      }
+    }
+  }
+
+  List<Opening> openings() {
+    return openings.found();
+  }
+
+  @Override
+  public boolean hasHungServer() {
+    return cluster.frozen().isPresent();
+  }
+
+  synchronized void endHang() throws IOException {
+    if (interference.isPresent()) {
+      interference.get().end();
     }
   }
 
@@ -145,6 +196,9 @@ final class Servers implements Injector.Observer {
 
   /** Changes the cluster while no upg is running. */
   synchronized void drift() throws IOException, InterruptedException {
+    if (interference.isPresent()) {
+      interference.get().beforeResume();
+    }
     if (pending && event instanceof Scenario.LeaderMoves) {
       pending = false;
       if (cluster.moveLeader()) {
@@ -195,6 +249,8 @@ final class Servers implements Injector.Observer {
     if (event instanceof Scenario.Fault(var name, var server)) {
       cluster.heal(name, server);
       story.add("the operator fixes the cause on " + server);
+    } else if (event instanceof Scenario.Freeze && interference.orElseThrow().hasStruck()) {
+      story.add(event.server() + " no longer hangs");
     } else if (struck && !(event instanceof Scenario.LeaderMoves) && monitor.isDown(event.server())) {
       start(List.of(event.server()));
       story.add("the operator starts " + event.server());

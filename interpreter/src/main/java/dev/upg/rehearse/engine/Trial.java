@@ -10,6 +10,7 @@ import dev.upg.rehearse.TrialResult;
 import dev.upg.rehearse.Violation;
 import dev.upg.rehearse.check.Inspection;
 import dev.upg.rehearse.check.Monitor;
+import dev.upg.rehearse.check.Stops;
 import dev.upg.rehearse.inject.Injector;
 import dev.upg.rehearse.inject.SkippingClock;
 import dev.upg.rehearse.plan.Baseline;
@@ -44,7 +45,8 @@ final class Trial implements AutoCloseable {
   /** After these, upg alone must end exactly as the undisturbed run does. */
   private static final Set<Kind> TRANSPARENT = EnumSet.of(Kind.KILL, Kind.KILLS, Kind.ABORT, Kind.DROP, Kind.DROPS);
   /** These stop servers behind the playbook's back. */
-  private static final Set<Kind> TAMPERING = EnumSet.of(Kind.CRASH, Kind.REBOOT, Kind.DRIFT, Kind.DEAD, Kind.FAULT);
+  private static final Set<Kind> TAMPERING = EnumSet.of(Kind.CRASH, Kind.REBOOT, Kind.DRIFT, Kind.DEAD, Kind.FREEZE,
+      Kind.FAULT);
   /** After a disaster, a wait times out early once it has polled as often as in the undisturbed run, plus this. */
   private static final int SPARE_POLLS = 4;
   /** A slow server gets longer, so that a gate has the chance to pass too early. */
@@ -75,6 +77,7 @@ final class Trial implements AutoCloseable {
   private final PracticeState before;
   private final SkippingClock clock;
   private final Monitor monitor;
+  private final Stops stops;
   private final Servers servers;
   private final Injector injector;
   private final ControlMachine upg;
@@ -100,7 +103,8 @@ final class Trial implements AutoCloseable {
     this.before = baseline.isPresent() ? baseline.get().before() : cluster.state();
     this.clock = new SkippingClock(stage.clock);
     this.monitor = new Monitor(cluster, playbook.bound(), sources, before, stage.isModel && scenario.isEmpty());
-    this.servers = new Servers(cluster, monitor, story, scenario.flatMap(Scenario::event));
+    this.stops = new Stops(cluster, monitor, sources);
+    this.servers = new Servers(cluster, monitor, stops, story, scenario.flatMap(Scenario::event));
     this.injector = new Injector(scenario.map(one -> one.schedule().get()).orElse(Scenario.Schedule.NEVER),
         cluster.hosts(), cluster.scratch(), clock, servers);
     this.upg = new ControlMachine(stage, playbook, injector, clock);
@@ -111,7 +115,8 @@ final class Trial implements AutoCloseable {
   }
 
   Catalog catalog() {
-    return new Catalog(baseline(), cluster, sources, monitor::arePeers, playbook.source().rollback().isPresent());
+    return new Catalog(baseline(), cluster, sources, monitor::arePeers, playbook.source().rollback().isPresent(),
+        servers.openings());
   }
 
   TrialResult run(Path keepIn) throws IOException, InterruptedException {
@@ -152,6 +157,7 @@ final class Trial implements AutoCloseable {
       var waits = new ConcurrentHashMap<Long, Integer>();
       var exit = upg.invoke(mode, event -> {
         monitor.on(event);
+        servers.on(event);
         stage.activity.on(this, event);
         if (event instanceof RunEvent.RunEnded ended) {
           summary = Optional.of(ended);
@@ -161,6 +167,7 @@ final class Trial implements AutoCloseable {
           () -> atPrompt.addAll(monitor.harmfulScopes()));
       stage.activity.ended(this);
       servers.throwFailure();
+      servers.endHang();
       if (exit.finished()) {
         story.add(command + " succeeds");
         return exit;
@@ -312,9 +319,15 @@ final class Trial implements AutoCloseable {
   private void inspect(ControlMachine.Exit exit, PracticeState state) throws IOException {
     var inspection = inspection(state);
     boolean exact = is(TRANSPARENT) && remedy.compareTo(Remedy.FIX_CAUSE) <= 0;
-    // These can strike between a health check and the next change, where no playbook can notice them.
-    if (!is(Set.of(Kind.DRIFT, Kind.REBOOT))) {
+    if (is(Set.of(Kind.FREEZE))) {
+      // Beside a server that hangs, a failed check of another is no sign of a stop.
+      stops.besideHungServer().ifPresent(violations::add);
+    } else if (!is(Set.of(Kind.DRIFT, Kind.REBOOT))) {
+      // Those two can strike between a health check and the next change, where no playbook can notice them.
       inspection.availability(exact);
+    }
+    if (!is(TAMPERING) && baseline().isOneAtATime()) {
+      stops.ofLeader().ifPresent(violations::add);
     }
     playbook.bound().limit().ifPresent(inspection::limit);
     upg.leaks().forEach(file -> inspection.add(Violation.Invariant.SECRETS, file + " contained a secret"));
@@ -359,6 +372,7 @@ final class Trial implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    cluster.thaw();
     upg.close();
     for (var rollback : rollbacks) {
       rollback.close();

@@ -39,10 +39,11 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
   @Override
   public CommandResult execute(Command given, OutputListener output) throws HostFailure, InterruptedException {
     requireAlive();
+    // A probe of a server that hangs is meant to time out.
+    var timeout = observer.hasHungServer() && given.job().isEmpty() ? given.timeout() : generous(given.timeout());
     // The hosts are directories of this machine, so `as USER` must not lead to sudo.
     var command = new Command(given.text(), Optional.empty(), given.directory(), given.environment(), given.stdin(),
-        given.upload(),
-        generous(given.timeout()), given.job(), given.repl(), given.restores());
+        given.upload(), timeout, given.job(), given.repl(), given.restores());
     var point = command.job().isPresent()
         ? injector.trace().change(name(), command)
         : injector.trace().request(Point.Type.PROBE, name());

@@ -33,6 +33,8 @@ public final class Injector {
     void destroy(DirectHost host);
 
     boolean isDead(DirectHost host);
+
+    boolean hasHungServer();
   }
 
   private final Trace trace = new Trace();

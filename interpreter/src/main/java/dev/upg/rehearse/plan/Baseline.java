@@ -20,6 +20,11 @@ public record Baseline(PracticeState before, PracticeState after, List<Entry> en
     Set<String> restarted, Map<String, Integer> restarts, int maxDown, Map<String, Integer> polls,
     Map<String, Set<String>> files,
     List<Trace.Change> changes) {
+  /** Whether it takes nodes down, and may have only one down at once. */
+  public boolean isOneAtATime() {
+    return maxDown == 1 && !takedowns.isEmpty();
+  }
+
   /** Whether processes show the server's restarts. One that has outlived the server's stop is another program, such as a proxy. */
   public boolean knowsProcessOf(String server) {
     return restarts.containsKey(server) && (restarts.get(server) > 0 || Takedown.knownStops(takedowns, server) == 0);

@@ -57,9 +57,10 @@ public final class Catalog {
   /**
    * @param peers whether two nodes share a group
    * @param hasRollback whether the playbook names one
+   * @param openings those of the undisturbed run
    */
   public Catalog(Baseline baseline, ClusterControl cluster, SourceMap sources, BiPredicate<String, String> peers,
-      boolean hasRollback) {
+      boolean hasRollback, List<Opening> openings) {
     this.hasRollback = hasRollback;
     this.baseline = baseline;
     this.cluster = cluster;
@@ -76,6 +77,9 @@ public final class Catalog {
     var seen = new HashSet<String>();
     baseline.takedowns().stream().filter(takedown -> seen.add(takedown.node()))
         .forEach(takedown -> addServerEvents(takedown, peers));
+    if (baseline.isOneAtATime()) {
+      openings.forEach(opening -> addBeforeStop(opening, peers));
+    }
     addRepeated(Kind.KILLS, "upg is killed", List.of(Strike.KILL_BEFORE, Strike.KILL_AFTER, Strike.KILL_DURING));
     addRepeated(Kind.DROPS, "the connection drops", List.of(Strike.DROP_BEFORE, Strike.DROP_DURING, Strike.DROP_AFTER));
     addKillsWithDrops();
@@ -230,6 +234,33 @@ public final class Catalog {
     boolean last = baseline.takedowns().getLast().node().equals(cluster.nodes().get(event.server()));
     scenarios.put(new Scenario(disaster, () -> Scenario.Schedule.NEVER, Optional.of(event)),
         new Target(place, last ? Priority.CHANGE : Priority.TAKEDOWN));
+  }
+
+  private void addBeforeStop(Opening opening, BiPredicate<String, String> peers) {
+    var features = cluster.features();
+    cluster.nodes().forEach((server, node) -> {
+      boolean isOwn = node.equals(opening.node());
+      if (isOwn && features.contains(Feature.ELECTIONS)) {
+        add(Kind.ELECTION, server, new Scenario.Election(server, opening));
+      } else if (!isOwn && features.contains(Feature.FREEZES) && peers.test(node, opening.node())) {
+        add(Kind.FREEZE, server + ":" + opening.node(), new Scenario.Freeze(server, opening));
+      }
+    });
+  }
+
+  private void add(Kind kind, String servers, Scenario.BeforeStop event) {
+    var opening = event.opening();
+    var kills = opening.name().equals(Opening.RESUME) ? firstIntent(opening.stop()) : List.<Point>of();
+    var disaster = disaster(kind, servers + ":" + opening.name(), event.text() + " " + opening.text(), opening.stop());
+    // The last node is usually the leader already.
+    boolean last = baseline.takedowns().getLast().node().equals(opening.node());
+    scenarios.put(new Scenario(disaster, () -> onceAt(kills, Strike.KILL_BEFORE), Optional.of(event)),
+        new Target(opening.stop(), last && kind == Kind.ELECTION ? Priority.CHANGE : Priority.TAKEDOWN));
+  }
+
+  private List<Point> firstIntent(Place change) {
+    return baseline.points().stream().filter(point -> point.type() == Point.Type.INTENT && point.place().equals(change))
+        .limit(1).toList();
   }
 
   private void addRepeated(Kind kind, String what, List<Strike> strikes) {

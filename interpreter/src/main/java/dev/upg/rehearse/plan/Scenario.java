@@ -35,6 +35,29 @@ public record Scenario(Disaster disaster, Supplier<Schedule> schedule, Optional<
     }
   }
 
+  /** It happens in a node's turn, before its stop. */
+  public sealed interface BeforeStop extends ServerEvent {
+    Opening opening();
+
+    String text();
+  }
+
+  /** The server whose turn it is becomes the leader. */
+  public record Election(String server, Opening opening) implements BeforeStop {
+    @Override
+    public String text() {
+      return server + " wins an election";
+    }
+  }
+
+  /** Another server hangs, until upg exits or sends a stop. */
+  public record Freeze(String server, Opening opening) implements BeforeStop {
+    @Override
+    public String text() {
+      return server + " hangs";
+    }
+  }
+
   /** It happens between the kill and the resume. */
   public record Drift(Change change, String server) implements ServerEvent {
     public enum Change { CRASH, START, RESTART, UPGRADE, DOWNGRADE }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,16 @@ final class NewDatabaseTest {
   @CsvSource({"restart, db-1 +done +1.0 ", "rollback, db-1 +done +2.0 → 1.0"})
   void soDoTheOtherJobs(String job, String shown) {
     practice(job, shown);
+  }
+
+  @Thorough
+  @Test
+  void itSurvivesAnElectionAndAHang() {
+    expect(0, "", "new", "database", "kv");
+    var seen = expect(0, "db-2 wins an election after", "rehearse", "kv/upgrade.upg", "--limit", "db-2", "--only",
+        "election:db-2:change-1,freeze:db-3:db-2:change-1", "--format", "json");
+    assertTrue(seen.contains("db-2 was not stopped: db-3 doesn't respond"), seen);
+    assertEquals(3, Pattern.compile("\"result\" ?: ?\"passed\"").matcher(seen).results().count(), seen);
   }
 
   @Thorough

@@ -13,11 +13,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each invariant catches a wrong playbook, and lets a similar right one pass. */
@@ -25,6 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class InvariantsTest {
   private static final String UNSCOPED = "remote kv[0] \"./kv balancer off\"\n" + ROLL
       + "\nremote kv[0] \"./kv balancer on\"";
+  private static final String HAND_OVER = """
+      if (probe node "cat ../leader").stdout.trim() == node.name { remote node "echo kv-2 > ../leader" }""";
+  private static final String INSTALL = "remote node \"./kv install 1.0\"";
 
   private ToyRehearsal toy;
 
@@ -258,6 +263,57 @@ final class InvariantsTest {
           .filter(trial -> trial.story().getFirst().contains(cause) && trial.story().contains("the leader moves"))
           .toList(), Invariant.CUSTOM, "\"the leader has a snapshot\" doesn't hold");
     }
+  }
+
+  @Test
+  void aLeaderThatNeverHandsOver() throws IOException {
+    toy.addLeader();
+    find(List.of(toy.run(ROLL, 0).undisturbed()), Invariant.HAND_OVER, "kv-3 was taken down while it was the leader");
+  }
+
+  @ParameterizedTest
+  @CsvSource({INSTALL + ", change", "pause 1m, pause"})
+  void anElectionAfterTheHandOver(String between, String opening) throws IOException {
+    toy.addLeader();
+    afterDisaster(toy.run(restartAfter(HAND_OVER, between), 1, "election:kv-1:" + opening + "-1"), Invariant.HAND_OVER,
+        "kv-1 was taken down while it was the leader");
+  }
+
+  @Test
+  void aHandOverDirectlyBeforeTheStopSurvivesEachElection() throws IOException {
+    toy.addLeader();
+    passes(3, toy.run(restartAfter(INSTALL, HAND_OVER), 9, "election"));
+  }
+
+  @Test
+  void aHangAfterTheHealthCheck() throws IOException {
+    toy.addProcesses();
+    afterDisaster(toy.run(restartAfter("require healthy(kv)", INSTALL), 1, "freeze:kv-2:kv-1:change-1"),
+        Invariant.AVAILABILITY, "kv-1 was taken down while kv-2 was not responding");
+  }
+
+  @Test
+  void aCheckOfProcessesMissesAHang() throws IOException {
+    toy.addProcesses();
+    var check = "require kv.all(other -> (probe other accept [0, 1] \"kill -0 $(cat pid)\").code == 0)";
+    afterDisaster(toy.run(restartAfter(check), 1, "freeze:kv-2:kv-1:resume"), Invariant.AVAILABILITY,
+        "kv-1 was taken down while kv-2 was not responding");
+  }
+
+  @Test
+  void aHealthCheckDirectlyBeforeTheStopSurvivesEachHang() throws IOException {
+    toy.addProcesses();
+    passes(3, toy.run(restartAfter(INSTALL, "require healthy(kv)"), 9, "freeze:kv-2"));
+  }
+
+  /** Restarts only kv-1. */
+  private static String restartAfter(String... statements) {
+    return ROLL.replace("in kv {", "in [kv[0]] {\n" + String.join("\n", statements) + "\n");
+  }
+
+  private static void passes(int disasters, RehearsalResult result) {
+    assertEquals(Collections.nCopies(disasters, TrialResult.Verdict.PASSED),
+        result.trials().stream().map(TrialResult::verdict).toList(), result::toString);
   }
 
   @Test

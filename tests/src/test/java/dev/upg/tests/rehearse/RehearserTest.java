@@ -55,8 +55,9 @@ final class RehearserTest {
     Files.writeString(toy.file("faults/disk-full"),
         "#!/bin/sh\nif [ \"$1\" = undo ]; then rm disk-full; else touch disk-full; fi\n");
     Files.writeString(toy.file("move-leader"), "#!/bin/sh\n");
-    // The playbook names no way back.
-    var kinds = Stream.of(Disaster.Kind.values()).filter(kind -> kind != Disaster.Kind.ROLLBACK).toList();
+    // The playbook names no way back, and this store has neither a `leads` script nor processes.
+    var absent = Set.of(Disaster.Kind.ROLLBACK, Disaster.Kind.ELECTION, Disaster.Kind.FREEZE);
+    var kinds = Stream.of(Disaster.Kind.values()).filter(kind -> !absent.contains(kind)).toList();
     var trials = toy.run(CAREFUL, kinds.size()).trials();
     assertEquals(kinds, trials.stream().map(trial -> trial.disaster().orElseThrow().kind()).toList());
     assertEquals(List.of(), trials.stream().filter(trial -> trial.verdict() != TrialResult.Verdict.PASSED).toList());

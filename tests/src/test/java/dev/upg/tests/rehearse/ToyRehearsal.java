@@ -50,6 +50,23 @@ final class ToyRehearsal {
     uses += "\nuse \"./" + name + ".upg\" as " + name;
   }
 
+  /** Gives the store a leader, which is kv-3 at first. */
+  void addLeader() throws IOException {
+    Files.writeString(file("install"), "echo kv-3 > ../leader\n", StandardOpenOption.APPEND);
+    Files.writeString(file("leads"), "#!/bin/sh\ngrep -x \"$HOST\" ../leader\n");
+    Files.writeString(file("move-leader"), "#!/bin/sh\n\"$PRACTICE/leads\" && echo \"$SUCCESSOR\" > ../leader\n");
+  }
+
+  /** Gives each server a process, whose ID is in the file {@code pid}. The server is down while that is suspended. */
+  void addProcesses() throws IOException {
+    Files.writeString(file("cluster.yml"), Files.readString(file("cluster.yml")).replace("model: true", ""));
+    Files.delete(file("write"));
+    Files.delete(file("read"));
+    Files.writeString(file("start"), "sleep 3600 > /dev/null 2>&1 &\necho $! > pid\n", StandardOpenOption.APPEND);
+    Files.writeString(file("kv"), Files.readString(file("kv")).replace("[ -e running ]",
+        "[ -e running ] && ! grep -q ') T ' /proc/$(cat pid)/stat"));
+  }
+
   void limit(String... nodes) {
     limit = List.of(nodes);
   }

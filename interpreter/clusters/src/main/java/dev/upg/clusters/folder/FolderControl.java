@@ -3,6 +3,7 @@ package dev.upg.clusters.folder;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.DirectHost;
+import dev.upg.practice.FrozenProcesses;
 import dev.upg.practice.HostProcesses;
 import dev.upg.practice.Listeners;
 import dev.upg.practice.PracticeFault;
@@ -40,6 +41,9 @@ final class FolderControl implements ClusterControl {
   private final List<DirectHost> direct;
   private final Duration startup;
   private final Optional<FileSnapshot> initial;
+  private volatile Optional<Hang> hang = Optional.empty();
+
+  private record Hang(String server, FrozenProcesses processes) {}
 
   /** @param startup how long the cluster took to become healthy */
   FolderControl(ScriptedCluster cluster, FolderDatabase folder, Workspace workspace, List<DirectHost> direct,
@@ -78,6 +82,12 @@ final class FolderControl implements ClusterControl {
     if (folder.has("move-leader")) {
       features.add(Feature.LEADERS);
     }
+    if (folder.has("move-leader") && folder.has("leads") && names.size() > 1) {
+      features.add(Feature.ELECTIONS);
+    }
+    if (HostProcesses.isSupported() && !folder.isModel()) {
+      features.add(Feature.FREEZES);
+    }
     return features;
   }
 
@@ -105,6 +115,10 @@ final class FolderControl implements ClusterControl {
 
   @Override
   public PracticeState.Server server(String name) throws IOException {
+    // Its `check` could hang too.
+    if (frozen().equals(Optional.of(name))) {
+      return new PracticeState.Server(name, "", false, 1);
+    }
     var result = script(name, "check");
     return new PracticeState.Server(name, result.succeeded() ? result.lastLine() : "", result.succeeded(), 1);
   }
@@ -253,13 +267,70 @@ final class FolderControl implements ClusterControl {
 
   @Override
   public boolean moveLeader() throws IOException {
+    return moveLeader("");
+  }
+
+  /** @param variables assignments for the script, each followed by a space */
+  private boolean moveLeader(String variables) throws IOException {
     for (var name : names) {
-      if (script(name, "move-leader").succeeded()) {
+      if (shell(name, variables + ShellQuote.word(workspace.script("move-leader").toString())).succeeded()) {
         await(name, startup);
         return true;
       }
     }
     return false;
+  }
+
+  @Override
+  public boolean leads(String server) throws IOException {
+    return script(server, "leads").succeeded();
+  }
+
+  /** A {@code move-leader} that ignores the successor may still get there. */
+  @Override
+  public boolean elect(String server) throws IOException {
+    if (leads(server)) {
+      return false;
+    }
+    var successor = "SUCCESSOR=" + ShellQuote.word(server) + " SUCCESSOR_ADDRESS="
+        + ShellQuote.word(cluster.host(server).variables().get("ADDRESS")) + " ";
+    for (int move = 1; move < names.size() && moveLeader(successor); move++) {
+      awaitHealthy();
+      if (leads(server)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public boolean freeze(String server) throws IOException {
+    var processes = FrozenProcesses.in(cluster.host(server).home());
+    if (processes.isEmpty()) {
+      return false;
+    }
+    hang = Optional.of(new Hang(server, processes));
+    return true;
+  }
+
+  @Override
+  public Optional<String> frozen() {
+    return hang.map(Hang::server);
+  }
+
+  @Override
+  public void thaw() throws IOException {
+    if (hang.isPresent()) {
+      hang.get().processes().thaw();
+      hang = Optional.empty();
+    }
+  }
+
+  @Override
+  public void awaitHealthy() throws IOException {
+    for (var name : names) {
+      await(name, startup);
+    }
   }
 
   @Override

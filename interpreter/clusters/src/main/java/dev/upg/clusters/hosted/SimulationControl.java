@@ -52,7 +52,7 @@ final class SimulationControl implements ClusterControl {
 
   @Override
   public Set<Feature> features() {
-    var features = EnumSet.allOf(Feature.class);
+    var features = EnumSet.complementOf(EnumSet.of(Feature.ELECTIONS, Feature.FREEZES));
     if (!hasClient) {
       features.remove(Feature.WRITES);
     }
