@@ -12,6 +12,7 @@ import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
 import dev.upg.run.clock.Clock;
 import dev.upg.tests.check.Programs;
+import dev.upg.tests.endtoend.AuditedJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ final class PlanTest {
         rehearsal.values("--practice-nodes").stream().map(Integer::valueOf).findFirst());
     try (var cluster = rehearsal.database().plan(new PracticeOptions(clock, rehearsal.values("--fault"), shape))
         .start()) {
-      var session = new Session(folder).on(clock);
+      var session = AuditedJournal.session(folder).on(clock);
       for (var first : rehearsal.values("--after")) {
         upg(session, "run", first, cluster, rehearsal.arguments(List.of("--limit")));
       }

@@ -49,6 +49,7 @@ class CommandTest {
     try (var upg = UpgProcess.start(folder, line("--practice", "-v"))) {
       upg.readUntil("drain").readUntil("secondaries(cluster, node)").signal(signal);
       assertEquals(3, upg.end(), upg.seen());
+      LastCheckRule.assertOnRuns(folder);
       assertTrue(upg.seen().contains("stopping (" + (signal.equals("INT") ? "Ctrl-C" : "SIGTERM") + ")"), upg.seen());
       SCOPES.forEach(scope -> assertTrue(
           upg.seen().lines().anyMatch(line -> line.contains(" restored ") && line.contains("[" + scope + "]")),
@@ -134,7 +135,7 @@ class CommandTest {
   }
 
   private Session.Result run(String... arguments) {
-    return new Session(folder).run(line(arguments));
+    return AuditedJournal.session(folder).run(line(arguments));
   }
 
   private static String[] line(String... arguments) {

@@ -68,6 +68,7 @@ class TutorialTest {
   @Thorough
   void yourOwnDatabaseWorksAsShown() throws Exception {
     follow(ROOT.resolve("playbooks/docs/your-database.md"));
+    LastCheckRule.assertOnRuns(folder.resolve("work"));
   }
 
   @Test
