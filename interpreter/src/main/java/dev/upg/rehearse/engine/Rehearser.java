@@ -238,6 +238,11 @@ public final class Rehearser implements Stoppable {
     if (features.contains(Feature.LEADERS) && !features.contains(Feature.ELECTIONS)) {
       lines.add("Elections before a stop were not tried: they need a practice directory with a `leads` script.");
     }
+    if (!features.contains(Feature.FREEZES)) {
+      lines.add("No server was made to hang: that needs real processes, and Linux.");
+    } else if (!baseline.isOneAtATime()) {
+      lines.add("Elections and hangs before a stop were not tried: several nodes may be down at once.");
+    }
     for (var fault : List.of(ClusterControl.NEVER_STARTS, ClusterControl.SLOW)) {
       if (baseline.restarted().stream().noneMatch(server -> cluster.faults(server).contains(fault))) {
         lines.add("The fault `" + fault + "` was not tried: " + (features.contains(Feature.SIMULATION)

@@ -16,25 +16,31 @@ final class Attempt {
   private final String node;
   private final HostAddress machine;
   private final boolean hasJob;
+  private final Runnable check;
   private final Consumer<Optional<String>> intend;
   private volatile Optional<String> job;
   private volatile boolean hasBegun;
   private Optional<HostFailure> unreached = Optional.empty();
 
-  /** @param intend writes the intent of the change with its job down, before the change is made */
-  Attempt(Ledger ledger, Place key, String node, HostAddress machine, boolean hasJob,
+  /**
+   * @param check runs before each job's intent, and throws if the change must not be sent now
+   * @param intend writes the intent of the change with its job down, before the change is made
+   */
+  Attempt(Ledger ledger, Place key, String node, HostAddress machine, boolean hasJob, Runnable check,
       Consumer<Optional<String>> intend) {
     this.ledger = ledger;
     this.key = key;
     this.node = node;
     this.machine = machine;
     this.hasJob = hasJob;
+    this.check = check;
     this.intend = intend;
-    this.job = begin();
+    this.job = begin(check);
   }
 
-  private Optional<String> begin() {
+  private Optional<String> begin(Runnable beforeIntent) {
     var next = hasJob ? ledger.jobs().next().map(this::locate) : Optional.<String>empty();
+    beforeIntent.run();
     intend.accept(next);
     next.ifPresent(id -> ledger.jobs().tried(machine, id));
     return next;
@@ -79,8 +85,18 @@ final class Attempt {
   String again() {
     ledger.jobs().forgetAtEnd(machine, job.orElseThrow());
     hasBegun = false;
-    job = begin();
+    job = begin(this::checkAgain);
     return job.orElseThrow();
+  }
+
+  /** The earlier job never started, so a refusal leaves nothing in doubt. */
+  private void checkAgain() {
+    try {
+      check.run();
+    } catch (Failure | Stopped refused) {
+      ledger.neverTold(key);
+      throw refused;
+    }
   }
 
   /** The node has refused the job. The journal learns first that nobody will be able to ask the node for the result. */

@@ -82,10 +82,13 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     if (isCommand) {
       site.guards().forEach(Site.Guard::ask);
     }
-    site.checkLast(effect, at);
-    var accept = effect.accept().stream().map(String::valueOf).toList();
-    var attempt = new Attempt(run.ledger(), key, node.name(), run.hosts().address(node), isCommand, job -> {
+    Runnable check = () -> {
+      // Locking the node may take time, so the last check comes after it.
       beforeChange.accept(node, at);
+      site.checkLast(effect, at);
+    };
+    var accept = effect.accept().stream().map(String::valueOf).toList();
+    var attempt = new Attempt(run.ledger(), key, node.name(), run.hosts().address(node), isCommand, check, job -> {
       var meaning = site.meaning(at, effect::programs);
       if (meaning.kind() != ChangeMeaning.Kind.FINALIZES && site.finalizes(at)) {
         run.ledger().notes().put(WayBack.FINALIZING, "begun", run.ledger());

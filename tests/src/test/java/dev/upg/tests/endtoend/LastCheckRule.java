@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,7 +25,7 @@ import java.util.stream.Stream;
  * the time that has passed. The machines' scenarios run this file as a program, so it uses no other test class.
  */
 public final class LastCheckRule {
-  /** The interpreter allows five seconds. The rest is for a busy machine. */
+  /** The interpreter repeats a check that is five seconds old, however slow the machine is. It sends no request between that and the intent. */
   private static final Duration LIFETIME = Duration.ofSeconds(15);
   private static final Set<String> HAND_OVERS = Set.of("transfer_leadership", "hand_over");
   /** DolphinDB's offline steps stop the whole database on purpose. */
@@ -37,8 +36,6 @@ public final class LastCheckRule {
 
   private final Map<String, Turn> turns = new HashMap<>();
   private final Map<Place, Entry.Intent> intents = new HashMap<>();
-  /** The changes of this process that have no result yet. One that is sent again is still the same change. */
-  private final Set<Place> underWay = new HashSet<>();
   private final List<String> violations = new ArrayList<>();
 
   /** The work on one node. */
@@ -101,14 +98,10 @@ public final class LastCheckRule {
     switch (entry) {
       case Entry.Moment moment when moment.what() == Entry.Moment.Kind.LAST_CHECK -> checked(moment);
       case Entry.Moment moment when moment.what() == Entry.Moment.Kind.ANSWER -> outdateAll("a prompt");
-      case Entry.Began began -> {
-        underWay.clear();
-        outdateAll("a " + began.how());
-      }
+      case Entry.Began began -> outdateAll("a " + began.how());
       case Entry.Node node when node.state() == Entry.Node.State.DONE && !node.helper() -> turn(node.node()).end();
-      case Entry.Intent intent when !underWay.contains(intent.key()) -> begin(intent);
+      case Entry.Intent intent -> begin(intent);
       case Entry.Result result when intents.containsKey(result.key()) -> complete(intents.get(result.key()));
-      case Entry.Failed failed -> underWay.remove(failed.key());
       default -> {
       }
     }
@@ -123,7 +116,6 @@ public final class LastCheckRule {
 
   private void begin(Entry.Intent intent) {
     intents.put(intent.key(), intent);
-    underWay.add(intent.key());
     var node = subject(intent);
     var turn = turn(node);
     boolean drains = intent.meaning().kind() == ChangeMeaning.Kind.DRAINS;
@@ -143,7 +135,6 @@ public final class LastCheckRule {
   }
 
   private void complete(Entry.Intent intent) {
-    underWay.remove(intent.key());
     var kind = intent.meaning().kind();
     if (kind == ChangeMeaning.Kind.STOPS || kind == ChangeMeaning.Kind.STARTS) {
       turn(subject(intent)).isStopped = kind == ChangeMeaning.Kind.STOPS;
