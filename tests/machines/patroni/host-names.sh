@@ -45,7 +45,8 @@ for node in "${NODES[@]}"; do
     "$(sql "$node" "select pg_postmaster_start_time() > to_timestamp($(on "$node" stat -c %Y /var/tmp/changed))")" t
 done
 
-# A copy without the installation, which checks that the cluster can spare the member, restarts nothing.
-grep -v 'step "apply the changes"' "$HERE/../../playbooks/patroni/restart.upg" > copy.upg
+# A copy without the installation restarts nothing.
+grep -vF 'cluster.install(' "$HERE/../../playbooks/patroni/upgrade.upg" > upgrade.upg
+cp "$HERE/../../playbooks/patroni/restart.upg" copy.upg
 PLAYBOOK=copy.upg upg 3 run
 says 'was not restarted'

@@ -41,7 +41,8 @@ for node in "${NODES[@]}"; do
 done
 
 # In a copy without the failover step, the stop fails over.
-grep -v 'step "fail over"' "$HERE/../../playbooks/redis/restart.upg" > copy.upg
+grep -vF 'step "fail over"' "$HERE/../../playbooks/redis/upgrade.upg" > upgrade.upg
+cp "$HERE/../../playbooks/redis/restart.upg" copy.upg
 primary=$(leader)
 PLAYBOOK=copy.upg upg 0 run --limit "$primary"
 [ "$(leader)" != "$primary" ] || fail "$primary is still the primary"
