@@ -167,16 +167,38 @@ class PatroniTest {
     assertTrue(expected == null ? findings.isEmpty() : findings.contains(expected), findings);
   }
 
+  @Test
+  void anImageIsRefused() throws IOException {
+    run((name, body) -> body,
+        "cluster.preflight(service.Rollout(service.Release(version(\"15.18\"), image: \"postgres:15.18\")))")
+        .assertEnds(Optional.of("upg can't replace Patroni's container"));
+  }
+
+  /** The edits apply from the installation on. Only a member that it has left stopped gets the request. */
+  @Gate
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      cluster.preflight(rollout)           | upg can't replace Patroni's container
-      cluster.stop(pg[1], rollout)         | Patroni's API can't stop or start PostgreSQL
-      cluster.roll(rollout)                | Patroni's API can't stop or start PostgreSQL
+      pg-3~.*~{} | pg-2 was not stopped: pg-3: not responding | 0
+      pg-1~.*~{} | pg-2 was not stopped: pg-1: not responding | 0
+      pg-2~"timeline"~"replication": [{"application_name": "b", "state": "backup"}], $0 | a base backup is running | 0
+      config~}~, "postgresql": {"recovery_conf": {"recovery_target_lsn": "0/1"}}} | recovery_target_lsn is set | 0
+      pg-3~.*~{} & pg-2~.*~{"state": "stopped", "role": "replica"} & switchover~.*~503 no start | reports "no start" | 1
       """)
-  void whatPatroniCannotDoIsRefused(String statement, String expected) throws IOException {
-    run((name, body) -> body,
-        "let rollout = service.Rollout(service.Release(version(\"15.18\"), image: \"postgres:15.18\"))\n" + statement)
-        .assertEnds(Optional.of(expected));
+  void aRestartChecksAgainAfterTheInstallation(String edits, String expected, int requests) throws IOException {
+    var before = edits("pg-2~\"timeline\"~\"pause\": true, $0");
+    var after = edits(edits);
+    run((name, body) -> (Files.exists(folder.resolve("pg-2/installed")) ? after : before).apply(name, body), """
+        let rollout = service.Rollout(service.Release(version("15.18"), command: "touch installed"))
+        cluster.install(pg[1], rollout)
+        cluster.restart(pg[1], rollout)
+        """).assertEnds(Optional.of(expected));
+    assertEquals(requests, switchovers.size());
+  }
+
+  @Test
+  void aMemberOfAnotherClusterWithTheSameNamesIsAProblem() throws IOException {
+    run("pg-3", "7723119230952794253", "1", "fail cluster.problems().join(\"; \")")
+        .assertEnds(Optional.of("members of different clusters: pg-1 and pg-2, apart from pg-3"));
   }
 
   /** The primary never steps down, or no replica takes over. */
