@@ -1,7 +1,8 @@
 # shellcheck shell=bash
 # A team's copy of the playbook lacks a step. That is refused or made up for, and is no outage.
 
-without() { grep -v "step \"$1\"" "$HERE/../../playbooks/etcd/restart.upg" > copy.upg; }
+cp "$HERE/../../playbooks/etcd/restart.upg" copy.upg
+without() { grep -v "step \"$1\"" "$HERE/../../playbooks/etcd/upgrade.upg" | grep -v @rollback > upgrade.upg; }
 before=$(processes)
 
 without stop

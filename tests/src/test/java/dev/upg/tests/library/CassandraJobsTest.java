@@ -84,7 +84,7 @@ class CassandraJobsTest {
     shell(
         "mkdir -p .packages/old-1/lib; touch .packages/old-1/lib/apache-cassandra-4.1.6.jar; echo old-1 > .packages/previous");
     assertEquals(List.of("", "", "host-1: the earlier version is 4.1.6",
-        "host-1: has 4.1.7, whose data files 4.0.13 may not read", "host-1: runs 4.1.7, which is older than 4.1.8"),
+        "host-1: 4.0.13 may not read the data files of 4.1.7", "host-1: runs 4.1.7, which is older than 4.1.8"),
         MACHINE.said(home,
             """
                 foreach target in ["4.1.7", "4.1.6", "4.1.5", "4.0.13", "4.1.8"] {
@@ -118,15 +118,15 @@ class CassandraJobsTest {
   /** Runs the loop's body of upgrade.upg without the step whose title starts like this, and returns the last message. */
   private String upgradeWithout(String step) throws IOException {
     var playbook = Golden.read(Programs.ROOT.resolve("playbooks/cassandra/upgrade.upg"));
-    var steps = playbook.substring(playbook.indexOf("  step \"prepare\""), playbook.lastIndexOf("\n}\n") + 1);
+    var steps = playbook.substring(playbook.indexOf("  step \"prepare\""), playbook.lastIndexOf("\n  }\n") + 1);
     return MACHINE.said(home, """
-        let pace = service.Pace(10s)
+        let ring = servers
         let release = service.Release(version("5.0.2"), command: "echo $VERSION > installed")
-        let rollout = service.Rollout(release)
+        let rollout = service.Rollout(release, limit: 10s)
         let before = cassandra.settings(host)
         %s
         say "upgraded"
-        """.formatted(steps.replaceFirst("(?m)^  step \"" + step + ".*\n(    .*\n)*(  }\n)?", ""))).getLast();
+        """.formatted(steps.replaceFirst("step (\"|\\(rollout\\.)" + step + ".*", ""))).getLast();
   }
 
   private void install(String options) throws IOException {

@@ -92,10 +92,12 @@ class CassandraPlacementTest {
   /** The nodes whose view counts after a start of c1, one node at a time. Each has its number as `jmx_port`. */
   private String askedAboutC1() throws IOException {
     StandInServer.install(home, "4.1.7", "service.CassandraDaemon");
-    Files.writeString(home.resolve("nodetool"), "echo \"c$2\" >> asked; cat \"$3\"");
+    Files.writeString(home.resolve("nodetool"),
+        "case $3 in version) echo ReleaseVersion: 4.1.7 ;; *) echo \"c$2\" >> asked; cat \"$3\" ;; esac");
     var said = run("""
         let _ = cassandra.shares(all, rollout.with(at_once: 1), before, ["system_traces", "system_distributed"])
-        remote all[0] in all[0].home "sh start && rm asked"
+        let server = cassandra.process(all[0])
+        server.with(start_command: "sh start && rm asked").start()
         say "${cassandra.unrecovered(all, all[0], rollout)}"
         """);
     assertTrue(said.endsWith("[]"), said);

@@ -395,8 +395,9 @@ class KafkaChangesTest {
       """)
   void aStepThatIsLeftOutIsRefusedOrMadeUpFor(String step, String starts, String outcome) throws IOException {
     var loop = Golden.read(Programs.ROOT.resolve("playbooks/kafka/upgrade.upg"))
-        .replaceAll("(?s).*\\n(  step \"prepare\".*?)\\n}\\n.*", "$1");
-    var steps = Stream.of(loop.split("(?m)(?=^  (step|if) )", -1)).filter(one -> !one.startsWith("  step \"" + step))
+        .replaceAll("(?s).*\\n(    step \"prepare\".*?)\\n  }\\n.*", "$1")
+        .replace("(install_title(rollout.release))", "\"update\"");
+    var steps = Stream.of(loop.split("(?m)(?=^    (step|if) )", -1)).filter(one -> !one.startsWith("    step \"" + step))
         .toList();
     assertEquals(6, steps.size(), loop);
     kafka.tool("configs", "case $* in *--entity-name*) sed '/broker 5/q' ;; *) cat ;; esac < configs.out");
@@ -404,7 +405,7 @@ class KafkaChangesTest {
       kafka.file("start", read("start").replace(" libs/kafka_2.13-4.1.0.jar", ""));
       kafka.inventory("port=" + port.getLocalPort() + "\nstart_command=sh start");
       assertContains(outcome, kafka.run("""
-          let node = n4; let pace = service.Pace(1h); let options = kafka.Options(); let before = cluster.settings()
+          let node = n4; let options = kafka.Options(); let before = cluster.settings()
           let release = service.Release(version("4.1.1"), command: "echo $VERSION > installed")
           let rollout = service.Rollout(release)
           """ + String.join("", steps) + "\nsay \"done\""));

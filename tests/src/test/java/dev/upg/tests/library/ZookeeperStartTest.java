@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +65,7 @@ class ZookeeperStartTest {
       echo forceSync = no >> zoo.cfg |           | forceSync was yes, is no
       echo forceSync = no >> zoo.cfg | forceSync | upgraded
       echo dataDir:/tmp >> zoo.cfg   |           | dataDir was data, is /tmp
-      rm zoo.cfg                     |           | forceSync is gone
+      rm zoo.cfg                     |           | zoo.cfg
       """)
   void aChangedSettingIsReported(String edit, String expected, String outcome) throws IOException {
     Files.writeString(home.resolve("zoo.cfg"), "dataDir=data\r\n#forceSync=no\r\n");
@@ -117,6 +118,7 @@ class ZookeeperStartTest {
 
   private String upgrade(String config, String source, String expected) throws IOException {
     StandInServer.install(home, "3.8.4", "zookeeper.QuorumPeerMain " + config);
+    Files.writeString(home.resolve(config), "server.1=a:2888:3888\n", StandardOpenOption.APPEND);
     try (var port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       Thread.ofPlatform().daemon().start(() -> respond(port));
       return machine(port.getLocalPort(), config, "string = \"sh start\"").said(home,

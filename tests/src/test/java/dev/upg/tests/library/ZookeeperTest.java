@@ -45,6 +45,7 @@ class ZookeeperTest {
   void aServerThatComesBackWithTheOldVersionIsRestartedOnce(String name, String install, String starts, String outcome)
       throws IOException {
     StandInServer.install(home, "3.8.4", "zookeeper.QuorumPeerMain");
+    Files.writeString(home.resolve("zoo.cfg"), "server.1=a:2888:3888\n");
     try (var port = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
       Thread.ofPlatform().daemon().start(() -> respond(port));
       var said = new OnThisMachine(PLAYBOOK.replace("PORT", String.valueOf(port.getLocalPort()))).said(home, """
