@@ -306,7 +306,8 @@ class KafkaChangesTest {
     kafka.prints("features", recorded("features-4.1.0").replace("3.9-IV0", level));
     try (var port = start(running, "", "")) {
       var found = kafka.findings("cluster.upgrade_findings(" + release(target) + ", 1B)");
-      assertTrue(refusal == null ? found.isEmpty() : found.contains(refusal), found + " at " + port);
+      assertTrue(refusal == null ? found.matches("point of no return: .*\n") : found.contains(refusal),
+          found + " at " + port);
     }
   }
 

@@ -65,7 +65,7 @@ class ZookeeperStartTest {
       echo forceSync = no >> zoo.cfg |           | forceSync was yes, is no
       echo forceSync = no >> zoo.cfg | forceSync | upgraded
       echo dataDir:/tmp >> zoo.cfg   |           | dataDir was data, is /tmp
-      rm zoo.cfg                     |           | zoo.cfg
+      rm zoo.cfg                     |           | zoo.cfg doesn't exist
       """)
   void aChangedSettingIsReported(String edit, String expected, String outcome) throws IOException {
     Files.writeString(home.resolve("zoo.cfg"), "dataDir=data\r\n#forceSync=no\r\n");
