@@ -171,7 +171,7 @@ final class PegasusJobsTest extends PegasusAdvice {
       cluster.prepare.*?\\n                  | must call `prepare` first
       step "migrate.*?(?=step "down)         | still has primaries
       step "downgrade.*?(?=step "close)      | still has secondaries
-      step "migrate.*?(?=\\n {8}})           | was not stopped: it has replicas
+      step "migrate.*?(?=\\n {10}})          | was not stopped: it has replicas
       cluster.stop.*?\\n                     | is running, so nothing was installed
       cluster.install.*?\\n                  | it runs 2.4.0, not 2.5.0
       cluster.start.*?\\n                    | timed out
