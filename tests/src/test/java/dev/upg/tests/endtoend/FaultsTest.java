@@ -68,7 +68,7 @@ class FaultsTest {
   @Test
   void aPartitionThatDoesNotHealEndsItsWait() throws Exception {
     var end = stuckPartition.get();
-    assertFailed(end, "UPG9003", "", "replica-1");
+    assertFailed(end, "UPG9005", "", "replica-1");
     assertEquals("2.5.0", end.after().node("replica-1").version());
     assertEquals(1, end.after().node("replica-2").starts());
   }
@@ -117,7 +117,7 @@ class FaultsTest {
   @Test
   void aServerThatComesAndGoesIsNotTakenForHealthy() throws Exception {
     var end = flaps.get();
-    assertFailed(end, "UPG9003", "", "replica-1");
+    assertFailed(end, "UPG9005", "", "replica-1");
     assertTrue(end.after().node("replica-1").starts() > 2, end.after()::toString);
     assertEquals(1, end.after().node("replica-2").starts());
   }
@@ -125,7 +125,7 @@ class FaultsTest {
   @Test
   void aServerThatLearnsForEverEndsItsWait() throws Exception {
     var end = learningStalls.get();
-    assertFailed(end, "UPG9003", "", "replica-1");
+    assertFailed(end, "UPG9005", "", "replica-1");
     assertEquals(0, end.after().node("replica-1").replicas());
     assertEquals(1, end.after().node("replica-2").starts());
   }

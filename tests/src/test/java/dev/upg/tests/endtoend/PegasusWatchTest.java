@@ -272,7 +272,7 @@ final class PegasusWatchTest {
     try (var upgrade = new Upgrade()) {
       upgrade.run(upgrade.leave("cluster.drain(replica[0], 1h)"), Map.of());
       var restart = upgrade
-          .leave("upgrade.restart_as_it_is(cluster, replica[1], upgrade.to_restart(cluster, replica), 5m)");
+          .leave("upgrade.restart_as_it_is(cluster, replica[1], upgrade.to_restart(cluster, replica), 2m)");
       var journal = new ListJournal();
       var run = upgrade.run(restart, new Recording(journal, journal.history(), "thin-1", false), event -> false);
       assertEquals(1, upgrade.now().node(NODE).starts());
