@@ -32,9 +32,16 @@ final class ReadyMadeTest extends CommandsInFolder {
         boolean isExample = name.startsWith("fleet/");
         boolean isInternal = text.substring(0, text.indexOf("playbook \"")).contains("## " + Docs.INTERNAL);
         assertEquals(!isExample && !isInternal, listing.lines().anyMatch(line -> line.startsWith(name + " ")), name);
-        assertEquals(isExample ? "" : text, run("playbooks", name).out());
+        var printed = run("playbooks", name).out();
+        if (!isExample && text.contains("\nuse \"./")) {
+          assertFalse(printed.contains("\nuse \"./"), printed);
+          write(name.replace('/', '-') + ".upg", printed);
+        } else {
+          assertEquals(isExample ? "" : text, printed);
+        }
       }
     }
+    assertEnds(run("fmt", "--check", "."), Exit.FINE);
     assertFalse(expect(Exit.FINE, "etcd/check ", "playbooks", "etcd").contains("kafka"));
   }
 
@@ -73,7 +80,7 @@ final class ReadyMadeTest extends CommandsInFolder {
   @CsvSource({"new etcd/restart, etcd/restart", "new ours --from etcd/restart, ours"})
   void aCopyComesWithAnInventoryThatFits(String command, String stem) throws IOException {
     expect(Exit.FINE, "from the ready-made etcd/restart", command.split(" "));
-    assertEquals(Files.readString(PLAYBOOKS.resolve("etcd/restart.upg")),
+    assertEquals(expect(Exit.FINE, "step \"stop\"", "playbooks", "etcd/restart"),
         Files.readString(folder.resolve(stem + ".upg")));
     expect(Exit.FINE, "meets the requirements of `" + stem + ".upg`", "inventory", "-i", stem + ".ini", stem + ".upg");
     expect(Exit.FINE, "meets the requirements of `etcd/check`", "inventory", "-i", stem + ".ini", "etcd/check");
@@ -81,23 +88,31 @@ final class ReadyMadeTest extends CommandsInFolder {
   }
 
   @Gate
-  @Test
-  void aRunIsResumedWithItsPlaybookAfterUpgWasUpgraded() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"kv/upgrade", "kv/restart"})
+  void aRunIsResumedWithItsPlaybookAfterUpgWasUpgraded(String name) throws Exception {
     var playbooks = Files.createDirectories(folder.resolve("usr/share/upg/playbooks/kv"));
     var text = """
         ## @internal
         playbook "kv"
         inventory { group kv { nodes 1.. } }
-        foreach node in kv {
+        foreach node in kv { change(node) }
+        action change(node: node) {
           remote node timeout 5s "echo first >> FOLDER/log"
           require (probe node accept [0, 1] "test -e FOLDER/go").code == 0 else "not yet"
           remote node timeout 5s "echo old >> FOLDER/log"
         }
         """.replace("FOLDER", folder.toString());
     Files.writeString(playbooks.resolve("upgrade.upg"), text);
+    Files.writeString(playbooks.resolve("restart.upg"), """
+        playbook "kv"
+        use "./upgrade.upg" as upgrade
+        inventory { group kv { nodes 1.. } }
+        foreach node in kv { upgrade.change(node) }
+        """);
     Files.writeString(playbooks.resolve("inventory.example.ini"), "");
     write("hosts", "a ansible_connection=local\n");
-    assertEquals(Exit.STOPPED, installed("run", "kv/upgrade", "-i", "hosts"), Files.readString(folder.resolve("out")));
+    assertEquals(Exit.STOPPED, installed("run", name, "-i", "hosts"), Files.readString(folder.resolve("out")));
 
     Files.writeString(playbooks.resolve("upgrade.upg"), text.replace("echo old", "echo new"));
     assertEquals(Exit.STOPPED, installed("resume", "--accept-changes"), Files.readString(folder.resolve("out")));

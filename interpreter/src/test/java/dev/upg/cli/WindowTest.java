@@ -80,6 +80,14 @@ class WindowTest extends CommandsInFolder {
     expect(at("12T23:30", "resume"), 0, "abcd", "1h left");
   }
 
+  @Test
+  void itStopsTheLoopOfAnImportedPlaybook() throws IOException {
+    playbook("action roll(nodes: list<node>) { foreach n in nodes { work(n) } }");
+    write("b.upg", "playbook \"b\"\nuse \"./a.upg\" as a\ninventory { group kv { nodes 4.. } }\na.roll(kv)\n");
+    expect(at("10T23:30", "run", "b.upg", "-i", "hosts.ini", HOURS), 3, "ab", "closes in 10m, and c may take 25m");
+    expect(at("11T23:30", "resume"), 0, "abcd", "1h left");
+  }
+
   @Gate
   @Test
   void anOverrideIsKeptToo() throws IOException {

@@ -78,6 +78,23 @@ final class ServerTest {
   }
 
   @Test
+  void followsAnImportedPlaybook() throws IOException {
+    var steps = "playbook \"a\"\nparam word: string\nroll()\nown()\naction roll() { say \"hi\" }\naction own() { say word }\n";
+    var imported = Files.writeString(folder.resolve("upgrade.upg"), steps);
+    var text = "playbook \"b\"\nuse \"./upgrade.upg\" as upgrade\nupgrade.roll()\n";
+    var file = Files.writeString(folder.resolve("restart.upg"), text);
+    assertEquals("[]", client.edit(file, text).toString());
+    for (int offset : List.of(text.indexOf("upgrade.upg"), text.indexOf("upgrade.roll"), text.indexOf("roll"))) {
+      assertEquals(imported, Client.path(client.at("definition", file, offset, Map.of()).findValue("uri")));
+      assertDoesNotThrow(() -> client.at("hover", file, offset, Map.of()));
+    }
+    assertEquals(List.of("roll"), client.at("completion", file, text.indexOf("roll"), Map.of()).findValuesAsText("label"));
+    client.edit(imported, steps);
+    assertEquals(3, client.at("rename", imported, steps.indexOf("roll"), Map.of("newName", "go")).findValues("newText").size());
+    assertEquals(3, client.at("rename", file, text.indexOf("roll"), Map.of("newName", "go")).findValues("newText").size());
+  }
+
+  @Test
   void followsSharedModulesOnceTheyAreFetched() throws IOException {
     var file = folder.resolve("a.upg");
     var text = "playbook \"a\"\nuse \"@ops/lb.upg\" as lb\nsay lb.greeting()\n";

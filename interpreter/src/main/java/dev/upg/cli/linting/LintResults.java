@@ -8,6 +8,7 @@ import dev.upg.show.findings.Report;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ public final class LintResults {
   private final List<String> files = new ArrayList<>();
   /** Each with the file that was looked at when it was met first. */
   private final Map<Diagnostic, String> found = new LinkedHashMap<>();
-  private final Set<List<Object>> seen = new HashSet<>();
+  private final Map<List<Object>, Diagnostic> seen = new HashMap<>();
   private final Set<String> filesWithProblems = new HashSet<>();
   private final Path directory;
 
@@ -34,8 +35,13 @@ public final class LintResults {
       // A module has one name on the command line, and may have another in a `use`.
       var path = directory.resolve(diagnostic.at().map(at -> at.span().file().name()).orElse(file)).normalize()
           .toString();
-      if (seen.add(List.of(path, diagnostic.code(), diagnostic.title(),
-          diagnostic.at().map(at -> at.span().start() + at.text())))) {
+      var key = List.<Object>of(path, diagnostic.code(), diagnostic.title(),
+          diagnostic.at().map(at -> at.span().start() + at.text()));
+      var earlier = seen.get(key);
+      // A module's warning can be an error for a playbook that uses it.
+      if (earlier == null || (diagnostic.severity() == Severity.ERROR && earlier.severity() != Severity.ERROR)) {
+        found.remove(earlier);
+        seen.put(key, diagnostic);
         found.putIfAbsent(diagnostic, file);
         filesWithProblems.add(file);
       }

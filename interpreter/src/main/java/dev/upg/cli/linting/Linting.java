@@ -7,6 +7,8 @@ import dev.upg.cli.terminal.Environment;
 import dev.upg.inventory.Inventory;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.check.IdleMembers;
+import dev.upg.language.check.Reach;
 import dev.upg.language.compile.Compilation;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
@@ -14,6 +16,7 @@ import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.source.Resources;
 import dev.upg.language.source.SourceFile;
+import dev.upg.language.source.Span;
 import dev.upg.language.value.Quantities;
 import dev.upg.language.value.Show;
 import dev.upg.language.value.Value;
@@ -29,6 +32,7 @@ import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.worstcase.WorstCase;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -118,11 +122,21 @@ public final class Linting {
 
   private List<Finding> look(Compilation compilation, Path file, List<Finding> found) {
     var diagnostics = new Diagnostics();
-    compilation.diagnostics().forEach(diagnostics::add);
+    var settings = config.settings(environment.resolve(file), profile);
+    ofChecker(compilation, settings).forEach(diagnostics::add);
     var bound = compilation.program().flatMap(program -> bound(program, file, diagnostics));
     var all = new ArrayList<>(diagnostics.sorted().stream().map(Finding::new).toList());
-    all.addAll(byRules(compilation, bound, found, config.settings(environment.resolve(file), profile)));
+    all.addAll(byRules(compilation, bound, found, settings));
+    ofImports(compilation, file, settings).forEach(all::add);
     return all;
+  }
+
+  /** The production profile assumes that some playbook relies on each member of a module. */
+  private static List<Diagnostic> ofChecker(Compilation compilation, Settings settings) {
+    var refusals = compilation.module().filter(module -> !module.isPlaybook() && settings.profile() == Profile.PRODUCTION)
+        .map(IdleMembers::ifReliedOn).orElse(List.of());
+    return compilation.diagnostics().stream()
+        .map(found -> refusals.stream().filter(refusal -> refusal.asWarning().equals(found)).findFirst().orElse(found)).toList();
   }
 
   /** The errors in a text that was compiled already and in the playbooks that it imports, without what its compiler said. */
@@ -131,11 +145,34 @@ public final class Linting {
     var ofShell = Optional.of(Severity.ERROR).equals(settings.chosen().get(Code.SHELLCHECK))
         ? shellcheck(compilation, file)
         : List.<Finding>of();
-    var ofImports = compilation.module().stream().flatMap(module -> module.reachableModules().stream().skip(1))
-        .filter(CheckedModule::isPlaybook)
-        .flatMap(imported -> linter.lint(new Subject(imported, Optional.empty(), Map.of(), List.of()), settings).stream());
-    return Stream.concat(byRules(compilation, Optional.empty(), ofShell, settings).stream(), ofImports).map(Finding::diagnostic)
-        .filter(one -> one.severity() == Severity.ERROR).toList();
+    return Stream.concat(byRules(compilation, Optional.empty(), ofShell, settings).stream(), ofImports(compilation, file, settings))
+        .map(Finding::diagnostic).filter(one -> one.severity() == Severity.ERROR).toList();
+  }
+
+  /** The findings in the functions that a playbook uses of others. */
+  private Stream<Finding> ofImports(Compilation compilation, Path file, Settings settings) {
+    return compilation.program().stream().flatMap(program -> ofImports(program.module(), ReadyMade.locate(file, environment), settings)
+        .filter(finding -> finding.diagnostic().at().filter(label -> isReached(label.span(), program)).isPresent())).distinct();
+  }
+
+  /** Each is linted whole, because the rules need its inventory and its calls. A shared repository lints its own files. */
+  private Stream<Finding> ofImports(CheckedModule playbook, Path file, Settings settings) {
+    var found = new ArrayList<Finding>();
+    for (var use : playbook.unit().uses()) {
+      var imported = playbook.uses().get(use.shownName().text());
+      var path = use.path().map(file::resolveSibling).map(Path::normalize).filter(Files::exists);
+      if (imported != null && imported.isPlaybook() && path.isPresent()) {
+        var whole = compiler.apply(imported.unit().span().file(), path.get());
+        // Their fixes are for another file.
+        byRules(whole, Optional.empty(), List.of(), settings).forEach(finding -> found.add(new Finding(finding.diagnostic())));
+        ofImports(imported, path.get(), settings).forEach(found::add);
+      }
+    }
+    return found.stream();
+  }
+
+  private static boolean isReached(Span place, CheckedProgram program) {
+    return Reach.from(program, CheckedModule::isPlaybook).parts().stream().anyMatch(part -> part.code().span().contains(place));
   }
 
   private List<Finding> byRules(Compilation compilation, Optional<Bound> bound, List<Finding> found,

@@ -95,7 +95,8 @@ final class ArgumentChecker {
 
   /** A default can't call a function of the playbook itself. */
   private void refuseInDefault() {
-    if (context.allowed().reason() == Allowed.Reason.DEFAULT && function.module().name().isEmpty()
+    if (context.allowed().reason() == Allowed.Reason.DEFAULT && function.module().isPlaybook()
+        && function.module() == context.module()
         && function.signature().kind() != Signature.Kind.RECORD) {
       context.report(atCallee(Code.NOT_A_VALUE, "A default value can't call `" + function.signature().name() + "`",
           "this function could read playbook parameters, which aren't set yet")

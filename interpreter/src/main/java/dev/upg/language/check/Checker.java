@@ -16,9 +16,7 @@ public final class Checker {
   /** Checks a module; the result is usable only when {@code diagnostics} has no errors after. */
   public static CheckedModule module(SourceUnit.Module unit, ModuleSource modules, Diagnostics diagnostics) {
     var module = wholeModule(unit, modules, diagnostics);
-    if (!diagnostics.hasErrors()) {
-      IdleMembers.check(module, diagnostics);
-    }
+    IdleMembers.check(module, diagnostics);
     return module;
   }
 
@@ -43,8 +41,9 @@ public final class Checker {
   /** @return the program, when there are no errors */
   public static Optional<CheckedProgram> program(SourceUnit.Playbook unit, ModuleSource modules,
       boolean hasOtherLibrary, Diagnostics diagnostics) {
-    var program = program(unit, DeclarationChecker.declare(unit, modules, diagnostics), hasOtherLibrary);
-    program.ifPresent(checked -> IdleMembers.check(checked, diagnostics));
+    var declarations = DeclarationChecker.declare(unit, modules, diagnostics);
+    var program = program(unit, declarations, hasOtherLibrary);
+    program.ifPresentOrElse(checked -> IdleMembers.check(checked, diagnostics), () -> IdleMembers.check(declarations.module(), diagnostics));
     program.ifPresent(checked -> UnavailableCalls.check(checked, diagnostics));
     return diagnostics.hasErrors() ? Optional.empty() : program;
   }

@@ -15,20 +15,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Finds the functions that seem meant for an interface, but that it never calls. That is an error only in a playbook that relies on the member and
  * doesn't call the function itself, so a module alone gets warnings.
  */
-final class IdleMembers {
+public final class IdleMembers {
   private final List<CheckedModule> files;
   private final Optional<CheckedProgram> program;
+  private final Predicate<CheckedFunction> isReliedOn;
   private final Diagnostics diagnostics;
   private final Set<CheckedFunction> called = new HashSet<>();
 
-  private IdleMembers(List<CheckedModule> files, Optional<CheckedProgram> program, Diagnostics diagnostics) {
+  private IdleMembers(List<CheckedModule> files, Optional<CheckedProgram> program, Predicate<CheckedFunction> isReliedOn,
+      Diagnostics diagnostics) {
     this.files = files;
     this.program = program;
+    this.isReliedOn = isReliedOn;
     this.diagnostics = diagnostics;
     for (var file : files) {
       file.resolutions().values().forEach(call -> call.function().ifPresent(called::add));
@@ -36,13 +40,22 @@ final class IdleMembers {
   }
 
   static void check(CheckedModule module, Diagnostics diagnostics) {
-    new IdleMembers(List.of(module), Optional.empty(), diagnostics).check();
+    new IdleMembers(List.of(module), Optional.empty(), function -> false, diagnostics).check();
   }
 
   static void check(CheckedProgram program, Diagnostics diagnostics) {
     var files = program.module().reachableModules().stream()
         .filter(module -> !module.isLibrary() && module.host() == module).toList();
-    new IdleMembers(files, Optional.of(program), diagnostics).check();
+    // A run or a plan of an earlier release continues as it began.
+    new IdleMembers(files, Optional.of(program),
+        function -> !program.hasOtherLibrary() && reach(program).functions().contains(function), diagnostics).check();
+  }
+
+  /** What a playbook that relies on every member would get for this module. */
+  public static List<Diagnostic> ifReliedOn(CheckedModule module) {
+    var diagnostics = new Diagnostics();
+    new IdleMembers(List.of(module), Optional.empty(), function -> true, diagnostics).check();
+    return diagnostics.sorted();
   }
 
   private void check() {
@@ -53,7 +66,7 @@ final class IdleMembers {
           if (bound != null) {
             checkRequirements(member, bound.function(), members);
             checkSecondCaller(member, bound.function(), members);
-          } else if (!declared.isRequired()) {
+          } else if (!declared.isRequired() && members.named(declared.name().text()).isEmpty()) {
             checkNamesake(member, members);
             checkSpelling(member, members);
           }
@@ -66,9 +79,9 @@ final class IdleMembers {
     for (var name : member.marks().get(Mark.Kind.REQUIRES).map(Mark::words).orElse(List.of())) {
       var required = members.binding().function(name).orElseThrow();
       if (!members.binding().bound().containsKey(required) && !called.contains(own)) {
-        diagnostics.add(finding(reliesOn(own), "`" + member.signature().name() + "` needs `" + name + "`",
+        diagnostics.add(finding(isReliedOn.test(own), "`" + member.signature().name() + "` needs `" + name + "`",
             place(own, members), "without it, `" + members.template().name() + "` never calls this")
-            .help("Add `" + members.header(required) + " { … }`."));
+            .help("Add `" + members.header(required) + " { … }`. If this function isn't that member, rename it."));
       }
     }
   }
@@ -105,7 +118,7 @@ final class IdleMembers {
       boolean isSimilar = fits && own.get().signature().kind() == member.signature().kind() && !own.get().isPrivate()
           && !(declaration instanceof Declaration.Export) && Spelling.nearest(wanted, List.of(name)).isPresent();
       if (isMisspelled || isSimilar) {
-        diagnostics.add(finding(isMisspelled && reliesOn(member), notCalled(name, members), declaration.name().span(),
+        diagnostics.add(finding(isMisspelled && isReliedOn.test(member), notCalled(name, members), declaration.name().span(),
             "did you mean `" + wanted + "`?")
             .help("Rename it: to `" + wanted + "` if it is that member, or else to something different."));
       }
@@ -114,6 +127,10 @@ final class IdleMembers {
 
   /** One letter turns a single word into another, as in {@code state} and {@code stage}, so the signature must fit too. */
   private static boolean isMisspelling(String name, String member, boolean fits) {
+    // `stop_servers` has another job than `stop_server`.
+    if (name.equals(member + "s")) {
+      return false;
+    }
     return letters(name).equals(letters(member))
         || (Spelling.isTypo(letters(name), letters(member)) && (fits || member.contains("_")));
   }
@@ -127,12 +144,6 @@ final class IdleMembers {
     return function.signature().kind() != Signature.Kind.RECORD && !called.contains(function) && !isPassedOn
         && !function.marks().has(Mark.Kind.STATUS) && file.implemented().stream()
             .flatMap(binding -> binding.bound().values().stream()).noneMatch(bound -> bound.function().equals(function));
-  }
-
-  /** A run or a plan of an earlier release continues as it began. */
-  private boolean reliesOn(CheckedFunction function) {
-    return program.filter(playbook -> !playbook.hasOtherLibrary() && reach(playbook).functions().contains(function))
-        .isPresent();
   }
 
   private boolean isCalledByInterface(CheckedFunction own, Members members) {

@@ -256,7 +256,7 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
             .replaceAll(type -> Matcher.quoteReplacement(target(type.group())));
   }
 
-  private Optional<Name> named(String member) {
+  Optional<Name> named(String member) {
     return use.bindings().orElseThrow().stream().filter(one -> one.member().text().equals(member))
         .map(SourceUnit.Binding::target).findFirst();
   }

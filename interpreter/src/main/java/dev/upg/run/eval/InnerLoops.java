@@ -114,7 +114,7 @@ public final class InnerLoops {
     return switch (LoopRole.of(loop, module)) {
       case READS -> false;
       case ROLLS -> LoopRole.isPaired(loop, module);
-      case UNCLEAR, SUPPORTS -> LoopRole.isPaired(loop, module) 
+      case UNCLEAR, SUPPORTS -> LoopRole.isPaired(loop, module)
           || !LoopRole.around(loop, module).stream().allMatch(outer -> LoopRole.isRollingAction(outer, module));
     };
   }

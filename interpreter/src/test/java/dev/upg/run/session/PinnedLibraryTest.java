@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.Gate;
 import dev.upg.language.check.BuiltInModules;
+import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.Mark;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
@@ -69,6 +71,17 @@ class PinnedLibraryTest {
     var released = "4c9ea90ef429ddd2";
     assertEquals(Optional.of(released), planned.apply(released).map(RunIdentity::digest));
     assertEquals(Optional.empty(), planned.apply(RunIdentity.digest(own)));
+  }
+
+  @Test
+  void theMembersThatTheFirstInterfaceLackedAreMarked() {
+    var texts = PinnedLibrary.released("0.3.0");
+    texts.keySet().removeIf(name -> !name.endsWith(".upg"));
+    var released = Library.of(texts).load("rolling");
+    assertEquals(List.of(), Library.standard().load("rolling").functions().values().stream()
+        .filter(function -> function.isMember() && !function.marks().has(Mark.Kind.ADDED))
+        .map(function -> function.signature().name())
+        .filter(name -> released.function(name).filter(CheckedFunction::isMember).isEmpty()).toList());
   }
 
   private static Set<String> natives(Library library) {

@@ -27,7 +27,7 @@ final class MutationTest {
   private static final Pattern TOKEN = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_]*|\\d+\\w*|\"[^\"$]*\"|\\s+|.");
   private static final List<List<String>> PROGRAMS = Stream
       .concat(Golden.files(FOLDER, ".upg").stream(), Golden.files(Programs.ROOT.resolve("playbooks"), ".upg").stream())
-      .map(file -> TOKEN.matcher(Golden.read(file)).results().map(found -> found.group()).toList())
+      .map(file -> TOKEN.matcher(text(file)).results().map(found -> found.group()).toList())
       .filter(tokens -> !tokens.isEmpty()).toList();
   private static final List<String> WORDS = List.of("none", "[]", "[none]", "{}", "{ a: 1 }", "1", "-1", "5m", "25%",
       "\"steady\"", "\"${node}\"", "true", "node", "web", "x -> x", "() -> 1", "first(1)", "list", "json.parse(\"{}\")",
@@ -47,6 +47,11 @@ final class MutationTest {
     answers("playbook \"t\"\nsay \"a\"" + ".before(missing)".repeat(150) + "\n");
     answers("playbook \"t\"\nlet a = [1]" + ".where(n -> n > 0)".repeat(100) + "\n");
     answers("playbook \"t\"\nlet a = " + "[1].map(n -> ".repeat(20) + "1" + ")".repeat(20) + "\n");
+  }
+
+  /** The random program lies elsewhere, so a playbook's imports get absolute paths. */
+  private static String text(Path file) {
+    return file.startsWith(FOLDER) ? Golden.read(file) : Golden.read(file).replace("use \"./", "use \"" + file.getParent() + "/");
   }
 
   private static void answers(String text) {

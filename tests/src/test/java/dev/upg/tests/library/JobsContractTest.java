@@ -5,15 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Golden;
+import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.check.Mark;
+import dev.upg.language.check.Reach;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Docs;
 import dev.upg.language.tree.Expression;
-import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
-import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
@@ -102,12 +103,18 @@ class JobsContractTest {
   }
 
   @Test
-  void theStepsAndWaitsStandInAReadyMadePlaybook() {
+  void theStepsOfEveryJobStandInTheUpgrade() {
     for (var job : isOfManual() ? List.<String>of() : CHANGING) {
-      assertTrue(Children.any(job(job).unit(), node -> node instanceof Foreach loop
-          && Children.any(loop, Statement.Step.class::isInstance) && Children.any(loop, WaitUntil.class::isInstance)),
-          job);
+      var files = Reach.from(job(job), CheckedModule::isPlaybook).parts().stream()
+          .flatMap(part -> Children.all(part.code(), Statement.Step.class).stream()
+              .filter(step -> Term.of(step, part.module()).reaches(JobsContractTest::installs)))
+          .map(step -> step.span().file().name()).distinct().toList();
+      assertEquals(List.of("upgrade.upg"), files, job);
     }
+  }
+
+  private static boolean installs(CheckedFunction function) {
+    return function.signature().name().equals("install");
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.upg.Golden;
 import dev.upg.Thorough;
 import dev.upg.cli.Session;
+import dev.upg.cli.files.ReadyMade;
 import dev.upg.language.library.Library;
 import dev.upg.lint.Finding;
 import dev.upg.lint.LibraryFacts;
@@ -30,6 +31,16 @@ final class CleanTest {
     return Golden.files(Programs.ROOT.resolve("playbooks"), ".upg").stream().map(file -> DynamicTest.dynamicTest(
         file.getFileName().toString(),
         () -> assertEquals("", Programs.rendered(Linted.all(Programs.compile(file), Profile.STRICT)))));
+  }
+
+  /** Compiled in an empty directory, where no import can be found. */
+  @TestFactory
+  Stream<DynamicTest> copiesOfPlaybooksWithImports(@TempDir Path empty) {
+    return Golden.files(Programs.ROOT.resolve("playbooks"), ".upg").stream()
+        .filter(file -> Golden.read(file).contains("\nuse \"./"))
+        .flatMap(file -> ReadyMade.named(Programs.ROOT.resolve("playbooks").relativize(file).toString().replace(".upg", "")).stream())
+        .map(playbook -> DynamicTest.dynamicTest(playbook.name(), () -> assertEquals("",
+            Programs.rendered(Linted.all(Programs.compile(playbook.copy(), empty.resolve("copy.upg")), Profile.STRICT)))));
   }
 
   @TestFactory

@@ -16,6 +16,7 @@ import dev.upg.tests.mutation.Mutant.Operator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -40,8 +41,12 @@ final class MutantsTest {
         .distinct().sorted().toList();
     assertEquals(List.of(), lint(playbooks), "a finding in an original would count as a catch");
     var mutants = playbooks.stream().flatMap(playbook -> Mutator.mutate(playbook).stream()).toList();
+    // A mutant may import one of the originals.
+    for (var playbook : playbooks) {
+      Files.createDirectories(OUT.resolve(playbook).getParent());
+      Files.copy(Programs.ROOT.resolve(playbook), OUT.resolve(playbook), StandardCopyOption.REPLACE_EXISTING);
+    }
     for (var mutant : mutants) {
-      Files.createDirectories(file(mutant).getParent());
       Files.writeString(file(mutant), mutant.text());
       var compiled = Programs.compile(file(mutant));
       assertTrue(compiled.program().isPresent(), () -> Programs.rendered(compiled.diagnostics()));
