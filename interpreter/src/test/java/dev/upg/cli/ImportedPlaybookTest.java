@@ -20,7 +20,7 @@ final class ImportedPlaybookTest extends CommandsInFolder {
         require running(node) == version else "it is down"
         report.version(node, to: version)
       }
-      foreach node in lb { log(node, "reload") }
+      foreach node in lb { remote node in node.home "echo ${node.name}:reload >> log" }
       """;
   private static final String ACTION = "action roll(app: list<Server>, lb: list<Server>, version: version) {\n" + LOOPS + "}\n";
 
@@ -46,7 +46,7 @@ final class ImportedPlaybookTest extends CommandsInFolder {
     var session = servers.start();
     writePlaybooks(servers);
     assertEnds(session.run("plan", "restart.upg", "-i", "hosts.ini", "--out", "a.upgplan"), Exit.FINE);
-    servers.playbook("upgrade", ACTION.replace("log(node, \"reload\")", "require node.name == \"\" else \"not yet\""));
+    servers.playbook("upgrade", ACTION.replace("in lb {", "in lb { require node.name == \"\" else \"not yet\";"));
     assertEnds(session.run("run", "a.upgplan"), Exit.REFUSED, "upgrade.upg");
     assertEnds(session.run("run", "restart.upg", "-i", "hosts.ini"), Exit.STOPPED, "not yet");
     writePlaybooks(servers);
@@ -56,14 +56,16 @@ final class ImportedPlaybookTest extends CommandsInFolder {
   }
 
   @Test
-  void aLintErrorInTheImportedFileRefusesTheRun() throws IOException {
+  void lintAndTheRunReportWhatIsReachedOfTheImportedFile() throws IOException {
     var servers = new FileServers(folder);
     var session = servers.start();
     writePlaybooks(servers);
-    write(".upg-lint.yml", "profile: production\n");
-    servers.playbook("upgrade", ACTION.replace("\"it is down\"", "\"it is down\"; wait until true timeout 1s"));
-    assertEnds(session.run("lint", "restart.upg"), Exit.PROBLEMS, "upgrade.upg:");
-    assertEnds(session.run("run", "restart.upg", "-i", "hosts.ini"), Exit.REFUSED, "upgrade.upg:");
+    var mistake = "This command is rerun on resume";
+    // Both files have that mistake in `log`, which nothing calls yet.
+    assertEquals(1, session.run("lint", "restart.upg").seen().lines().filter(line -> line.contains(mistake)).count());
+    servers.playbook("upgrade", ACTION.replace("in lb {", "in lb { log(node, \"off\");"));
+    assertEquals(2, session.run("lint", "restart.upg").seen().lines().filter(line -> line.contains(mistake)).count());
+    assertEnds(session.run("run", "restart.upg", "-i", "hosts.ini", "--limit", "a1"), Exit.FINE, "Found 2 lint errors");
   }
 
   private static void writePlaybooks(FileServers servers) throws IOException {

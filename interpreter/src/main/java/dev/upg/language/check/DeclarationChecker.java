@@ -3,7 +3,9 @@ package dev.upg.language.check;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Name;
 import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.SourceUnit;
@@ -233,11 +235,21 @@ final class DeclarationChecker {
       var type = typeOf(function.signature(), parameter);
       ParameterChecker.checkDefault(parameter.name(), parameter.defaultValue(), type, context);
       if (function.signature().kind() != Kind.RECORD) {
-        StatementChecker.notDeclared(parameter.name(), context.with(globals));
+        boolean standsForGlobal = globals.find(parameter.name().text()).filter(global -> Types.accepts(type, global.type())).isPresent();
+        var visible = standsForGlobal && !isReadByEnv(parameter, function) ? Variables.none() : globals;
+        StatementChecker.notDeclared(parameter.name(), context.with(visible));
         context.declare(parameter.name(), type);
       }
     }
     body(function, context);
+  }
+
+  /** The file's {@code env} is evaluated at each command, where it would get the function's value instead of the playbook's. */
+  private static boolean isReadByEnv(Parameter parameter, CheckedFunction function) {
+    return Children.all(function.declaration(), Expression.RemoteCommand.class).stream()
+        .flatMap(command -> command.inherited().stream()).filter(env -> !function.declaration().span().contains(env.span()))
+        .flatMap(env -> Children.all(env, Expression.NameUse.class).stream())
+        .anyMatch(use -> use.name().equals(parameter.name().text()));
   }
 
   private static Type typeOf(Signature signature, Parameter parameter) {

@@ -2,6 +2,7 @@ package dev.upg.lint.rule;
 
 import dev.upg.language.command.CommandText;
 import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.TemplatePart;
 import dev.upg.language.type.Type;
 import dev.upg.lint.Place;
@@ -34,7 +35,7 @@ final class UnquotedValues {
         .flatMap(function -> function.signature().parameters().stream())
         .anyMatch(parameter -> parameter.name().equals(use.name())
             && (parameter.type() instanceof Type.Literals || parameter.type() == Type.Simple.INT))
-        || at.program().map(program -> program.declaredParameters().get(use.name()))
+        || at.program().filter(any -> !(at.term(use).declaration() instanceof Parameter)).map(program -> program.declaredParameters().get(use.name()))
             .filter(parameter -> parameter.type() instanceof Type.Literals || parameter.type() == Type.Simple.INT)
             .isPresent();
   }

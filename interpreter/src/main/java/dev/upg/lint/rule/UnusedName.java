@@ -9,6 +9,7 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Name;
 import dev.upg.language.tree.Node;
+import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TypeName;
@@ -80,7 +81,9 @@ final class UnusedName {
 
   private void note(Node node) {
     switch (node) {
-      case Expression.NameUse use -> all.add(use.name());
+      // A function's parameter may hide one of the playbook.
+      case Expression.NameUse use when !at.module().isPlaybook() || !(at.term(use).declaration() instanceof Parameter) ->
+        all.add(use.name());
       case Expression.Call call -> at.term(call).called().ifPresent(function -> {
         modules.add(function.module());
         if (function.module() == at.module()) {
