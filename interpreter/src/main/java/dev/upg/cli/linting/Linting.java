@@ -10,6 +10,7 @@ import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.check.IdleMembers;
 import dev.upg.language.check.Reach;
 import dev.upg.language.compile.Compilation;
+import dev.upg.language.compile.SharedModules;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
@@ -32,7 +33,6 @@ import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.worstcase.WorstCase;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -127,7 +127,7 @@ public final class Linting {
     var bound = compilation.program().flatMap(program -> bound(program, file, diagnostics));
     var all = new ArrayList<>(diagnostics.sorted().stream().map(Finding::new).toList());
     all.addAll(byRules(compilation, bound, found, settings));
-    ofImports(compilation, file, settings).forEach(all::add);
+    ofImports(compilation, settings).forEach(all::add);
     return all;
   }
 
@@ -145,30 +145,18 @@ public final class Linting {
     var ofShell = Optional.of(Severity.ERROR).equals(settings.chosen().get(Code.SHELLCHECK))
         ? shellcheck(compilation, file)
         : List.<Finding>of();
-    return Stream.concat(byRules(compilation, Optional.empty(), ofShell, settings).stream(), ofImports(compilation, file, settings))
+    return Stream.concat(byRules(compilation, Optional.empty(), ofShell, settings).stream(), ofImports(compilation, settings))
         .map(Finding::diagnostic).filter(one -> one.severity() == Severity.ERROR).toList();
   }
 
-  /** The findings in the functions that a playbook uses of others. */
-  private Stream<Finding> ofImports(Compilation compilation, Path file, Settings settings) {
-    return compilation.program().stream().flatMap(program -> ofImports(program.module(), ReadyMade.locate(file, environment), settings)
-        .filter(finding -> finding.diagnostic().at().filter(label -> isReached(label.span(), program)).isPresent())).distinct();
-  }
-
-  /** Each is linted whole, because the rules need its inventory and its calls. A shared repository lints its own files. */
-  private Stream<Finding> ofImports(CheckedModule playbook, Path file, Settings settings) {
-    var found = new ArrayList<Finding>();
-    for (var use : playbook.unit().uses()) {
-      var imported = playbook.uses().get(use.shownName().text());
-      var path = use.path().map(file::resolveSibling).map(Path::normalize).filter(Files::exists);
-      if (imported != null && imported.isPlaybook() && path.isPresent()) {
-        var whole = compiler.apply(imported.unit().span().file(), path.get());
-        // Their fixes are for another file.
-        byRules(whole, Optional.empty(), List.of(), settings).forEach(finding -> found.add(new Finding(finding.diagnostic())));
-        ofImports(imported, path.get(), settings).forEach(found::add);
-      }
-    }
-    return found.stream();
+  /** The findings in the functions that a playbook uses of others, without their fixes. A shared repository lints its own files. */
+  private Stream<Finding> ofImports(Compilation compilation, Settings settings) {
+    return compilation.program().stream().flatMap(program -> program.module().reachableModules().stream()
+        .flatMap(module -> module.standalone().stream())
+        .filter(imported -> !SharedModules.isName(imported.unit().span().file().name()))
+        .map(imported -> new Subject(imported.module(), Optional.of(imported), Map.of(), List.of()))
+        .flatMap(subject -> linter.lint(subject, settings).stream()).map(Finding::diagnostic)
+        .filter(found -> found.at().filter(label -> isReached(label.span(), program)).isPresent()).map(Finding::new));
   }
 
   private static boolean isReached(Span place, CheckedProgram program) {

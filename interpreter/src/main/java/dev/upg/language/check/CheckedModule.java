@@ -39,6 +39,7 @@ public final class CheckedModule {
 
   private final String name;
   private SourceUnit unit;
+  private Optional<CheckedProgram> standalone = Optional.empty();
   private final boolean isLibrary;
   private final Map<String, CheckedModule> uses = new LinkedHashMap<>();
   private final Map<String, CheckedFunction> functions = new LinkedHashMap<>();
@@ -96,12 +97,18 @@ public final class CheckedModule {
   }
 
   /** Reduces a checked playbook to what an importing one gets. */
-  void keepImportable(SourceUnit.Playbook whole) {
+  void keepImportable(SourceUnit.Playbook whole, Optional<CheckedProgram> standalone) {
+    this.standalone = standalone;
     obstacles.putAll(PlaybookImports.obstacles(this));
     var importable = whole.declarations().stream().filter(declaration -> !PlaybookImports.isParameter(declaration)
         && function(declaration.name().text()).flatMap(this::obstacle).isEmpty()).toList();
     unit = new SourceUnit.Playbook(whole.span(), whole.title(), whole.uses(), List.of(), importable, List.of(),
         whole.doc());
+  }
+
+  /** For an imported playbook: a whole copy, because lint needs its inventory and its statements. */
+  public Optional<CheckedProgram> standalone() {
+    return standalone;
   }
 
   /** In an imported playbook: why a function can't be imported. */

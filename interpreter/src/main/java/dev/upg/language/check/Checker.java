@@ -59,7 +59,8 @@ public final class Checker {
   private static CheckedModule importablePart(SourceUnit.Playbook unit, ModuleSource modules, Diagnostics diagnostics) {
     var declarations = DeclarationChecker.declare(unit, modules, diagnostics);
     program(unit, declarations, false);
-    declarations.module().keepImportable(unit);
+    var standalone = program(unit, DeclarationChecker.declare(unit, modules, new Diagnostics()), false);
+    declarations.module().keepImportable(unit, standalone);
     return declarations.module();
   }
 
