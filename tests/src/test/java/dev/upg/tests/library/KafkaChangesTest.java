@@ -406,7 +406,7 @@ class KafkaChangesTest {
       kafka.file("start", read("start").replace(" libs/kafka_2.13-4.1.0.jar", ""));
       kafka.inventory("port=" + port.getLocalPort() + "\nstart_command=sh start");
       assertContains(outcome, kafka.run("""
-          let node = n4; let options = kafka.Options(); let before = cluster.settings()
+          let node = n4; let elects = true; let before = cluster.settings()
           let release = service.Release(version("4.1.1"), command: "echo $VERSION > installed")
           let rollout = service.Rollout(release)
           """ + String.join("", steps) + "\nsay \"done\""));
