@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DolphindbJobsTest {
   @ParameterizedTest
   @CsvSource({"stop all nodes of the host, DolphinDB is running", "back up the metadata, must be backed up first",
-      "install the new version, expected version 2.00.8.12",
+      "apply the change, expected version 2.00.8.12",
       "'restart the controller, agent and data nodes', waiting for a healthy cluster"})
   void anUpgradeWithoutAStepFailsAtTheFirstHost(String step, String message) throws IOException {
     try (var upgrade = new DolphindbUpgrade()) {

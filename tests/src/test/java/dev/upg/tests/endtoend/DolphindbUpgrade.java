@@ -69,7 +69,7 @@ final class DolphindbUpgrade implements AutoCloseable {
   /** A copy of upgrade.upg without the step of this title. */
   String without(String step) throws IOException {
     var text = Files.readString(PLAYBOOKS.resolve("upgrade.upg"))
-        .replaceFirst("(?m)^( *)step \"" + step + "\" \\{(.*\\}|(?s:.*?)^\\1\\})\n", "");
+        .replaceFirst("(?m)^( *)step .*\"" + step + "\"\\)? \\{(.*\\}|(?s:.*?)^\\1\\})\n", "");
     return Files.writeString(home("host-1").resolve("without.upg"), text).toString();
   }
 

@@ -152,7 +152,7 @@ class DolphindbWatchTest {
 
   /** Each probe of the host waits for its timeout, in real time. host-2 has the leader. */
   @ParameterizedTest
-  @CsvSource({"host-2, not cluster._alive(site)", "host-3, checking health", "host-2, run the vendor's upgrade script",
+  @CsvSource({"host-2, not cluster._alive(site)", "host-3, _obstacles(", "host-2, run the vendor's upgrade script",
       "host-2, gent.sh", "host-3, cluster._initialized(site)"})
   void recoveryIsResumedWithin30SecondsOfAPowerLoss(String host, String trigger) throws Exception {
     // Without a slow start, the scope would end before the last of these probes.
@@ -175,7 +175,7 @@ class DolphindbWatchTest {
     try (var upgrade = new DolphindbUpgrade()) {
       var suspended = new AtomicReference<List<String>>();
       upgrade.run("upgrade.upg", Map.of(),
-          event -> begins(event, "checking health") && suspended.compareAndSet(null, upgrade.now().suspended()),
+          event -> begins(event, "_obstacles(") && suspended.compareAndSet(null, upgrade.now().suspended()),
           "host-1");
       assertEquals(List.of("HActl43", "HActl44", "HActl45"), suspended.get());
       assertEquals(List.of(), upgrade.now().suspended());
@@ -187,7 +187,7 @@ class DolphindbWatchTest {
     try (var upgrade = new DolphindbUpgrade()) {
       var journal = new ListJournal();
       var first = upgrade.run("upgrade.upg", Map.of(), journal,
-          event -> event instanceof RunEvent.WaitEnded wait && wait.condition().equals("problems().is_empty()"),
+          event -> event instanceof RunEvent.WaitEnded wait && wait.condition().startsWith("_obstacles("),
           "host-1");
       assertEquals(Outcome.STOPPED, first.outcome(), first::toString);
       for (var victim : List.of("node45", "HActl45")) {

@@ -112,12 +112,12 @@ class OpenmldbJobsTest {
       assertFails(upgrade(cluster, "with cluster.leaders_away.*", "if true {", "tablet-2"),
           "tablet-2 was not stopped: it leads partition");
       assertFails(upgrade(cluster, " order by cluster.leads\\(node\\)", "", "nameserver-1"), "the leader goes last");
-      assertFails(upgrade(cluster, "(?s)step \"wait for jobs\".*?\n  }", "", "taskmanager-1"),
+      assertFails(upgrade(cluster, "(?s)step \"wait for jobs\".*?\n    }", "", "taskmanager-1"),
           "its local jobs would die");
       assertFails(upgrade(cluster, "step \"stop\".*", "", "apiserver-1"), "is running, so nothing was installed");
       assertTrue(cluster.state().servers().stream().allMatch(one -> one.starts() == 1 && one.running()));
 
-      assertFails(upgrade(cluster, "step \"install.*", "", "apiserver-1"), "expected version 0.9.2, found 0.8.5");
+      assertFails(upgrade(cluster, "step .*install_title.*", "", "apiserver-1"), "expected version 0.9.2, found 0.8.5");
       assertFails(upgrade(cluster, "step \"start\".*", "", "nameserver-2"), "nameserver on nameserver-2 exited");
       assertTrue(cluster.component("nameserver-1").running());
       assertEquals(Duration.ZERO, cluster.withoutLeader());
@@ -127,7 +127,7 @@ class OpenmldbJobsTest {
   @Test
   void aTabletIsSafeWithoutTheOtherSteps() throws Exception {
     try (var run = new OpenmldbRun(Map.of(), "auto-failover-off")) {
-      var steps = "step \"(prepare|recover the data)\".*|(?s:step \"confirm the result\".*?\n  })";
+      var steps = "step \"(prepare|recover the data)\".*|(?s:step \"confirm the result\".*?\n    })";
       run.assertRestored(upgrade(run.cluster(), steps, "", "tablet-2"));
       run.assertNothingLost();
       assertEquals("0.9.2", run.cluster().component("tablet-2").version());

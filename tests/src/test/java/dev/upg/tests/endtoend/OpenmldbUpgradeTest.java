@@ -140,7 +140,7 @@ class OpenmldbUpgradeTest {
     assertEquals("true", afterWhole.settings().get("auto_failover"));
     assertEquals(before.leaders(), upgrade.now().leaders());
     assertEquals(before.replicas(), upgrade.now().replicas());
-    assertEquals(Collections.nCopies(2, "cluster.leaders_away(node, change.sparing)"),
+    assertEquals(Collections.nCopies(2, "cluster.leaders_away(node, change.sparing, change)"),
         whole.putBack().stream().filter(scope -> scope.startsWith("cluster.leaders_away")).toList());
   }
 

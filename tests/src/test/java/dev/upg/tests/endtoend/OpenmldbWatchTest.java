@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -30,9 +31,12 @@ class OpenmldbWatchTest {
   @CsvSource({"tablet-3, resume", "nameserver-2, abort"})
   void aTabletIsNotStoppedRightAfterAnotherServerDied(String other, String next) throws Exception {
     try (var run = new OpenmldbRun(Map.of("allow_single_replica", true))) {
-      var failed = crashAt(run, other,
-          event -> event instanceof RunEvent.GuardEntered guard && guard.condition().contains("_may_stop"));
-      assertTrue(failed.failure().title().startsWith("tablet tablet-2 was not stopped: " + other + " is down"),
+      var isStopping = new AtomicBoolean();
+      var failed = crashAt(run, other, event -> {
+        isStopping.compareAndSet(false, OpenmldbRun.isStep(event, "stop"));
+        return isStopping.get() && OpenmldbProtocolTest.isLastCheck(event);
+      });
+      assertTrue(failed.failure().title().startsWith("tablet-2 was not stopped: " + other + " is down"),
           failed::toString);
       assertTrue(failed.changes().stream().noneMatch(change -> change.contains("start.sh stop")));
       run.cluster().start(other);

@@ -62,6 +62,9 @@ record Installation(SshHosts hosts, String zookeeper, ActiveFaults faults) {
     var home = home(place);
     unpack(home, component.version());
     Files.createDirectories(home.resolve("logs"));
+    if (component.role() == Role.TABLET) {
+      Files.createDirectories(home.resolve("db"));
+    }
     if (component.role() == Role.TASKMANAGER) {
       writeSpark(spark(host), component.version());
       var words = component.endpoint().split(":");
