@@ -27,9 +27,13 @@ import java.util.stream.Stream;
 public final class LastCheckRule {
   /** The interpreter repeats a check that is five seconds old, however slow the machine is. It sends no request between that and the intent. */
   private static final Duration LIFETIME = Duration.ofSeconds(15);
-  private static final Set<String> HAND_OVERS = Set.of("transfer_leadership", "hand_over");
-  /** DolphinDB's offline steps stop the whole database on purpose. */
-  private static final Set<String> EXEMPT_FUNCTIONS = Set.of("stop_all", "roll_back_all", "roll_back_single");
+  /** No mark identifies a hand-over. The last two move the leaders of Pegasus's and OpenMLDB's partitions. */
+  private static final Set<String> HAND_OVERS = Set.of("transfer_leadership", "hand_over", "migrate_node", "_drain");
+  /** OpenMLDB repairs replicas before it moves any leader. */
+  private static final String REPAIR = "recover_replicas";
+  /** DolphinDB's offline steps stop the whole database on purpose, and Kafka's {@code restore_config} stops a broker that has failed to start. */
+  private static final Set<String> EXEMPT_FUNCTIONS = Set.of("stop_all", "roll_back_all", "roll_back_single",
+      "restore_config");
   /** These have no database's protocol: a test's own calls of single steps, and the playbooks for toy servers. */
   private static final List<String> EXEMPT_PLAYBOOKS = List.of("statements.upg", "crash/every-statement.upg",
       "fleet/upgrade.upg");
@@ -119,7 +123,8 @@ public final class LastCheckRule {
     var node = subject(intent);
     var turn = turn(node);
     boolean drains = intent.meaning().kind() == ChangeMeaning.Kind.DRAINS;
-    boolean handsOver = intent.key().calls().stream().anyMatch(HAND_OVERS::contains);
+    var calls = intent.key().calls();
+    boolean handsOver = calls.stream().anyMatch(HAND_OVERS::contains) && !calls.contains(REPAIR);
     boolean takesOut = intent.meaning().takesDown() || (drains && !turn.isDraining)
         || (handsOver && !turn.isHandingOver);
     var age = Duration.between(turn.checked, intent.at());
@@ -127,7 +132,7 @@ public final class LastCheckRule {
       turn.outdate("a wait of " + age.toSeconds() + "s");
     }
     if (takesOut && !turn.isStopped && !turn.flaw.isEmpty() && !isExempt(intent.key())) {
-      violations.add(node + ": " + turn.flaw + ", before `" + intent.title() + "` in " + intent.key().calls());
+      violations.add(node + ": " + turn.flaw + ", before `" + intent.title() + "` in " + calls);
     }
     turn.isDraining |= drains;
     turn.isHandingOver |= handsOver;

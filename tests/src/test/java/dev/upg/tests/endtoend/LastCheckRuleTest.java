@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LastCheckRuleTest {
   private static final Map<String, Kind> CHANGES = Map.of("stop", Kind.STOPS, "stop_all", Kind.STOPS, "restart",
       Kind.RESTARTS, "reboot", Kind.REBOOTS, "drain", Kind.DRAINS, "start", Kind.STARTS, "install", Kind.HARMLESS,
-      "transfer_leadership", Kind.HARMLESS);
+      "transfer_leadership", Kind.HARMLESS, "migrate_node", Kind.HARMLESS);
 
   @ParameterizedTest
   @CsvSource(textBlock = """
@@ -35,6 +35,7 @@ final class LastCheckRuleTest {
       reboot,                         there was no last check
       drain,                          there was no last check
       transfer_leadership,            there was no last check
+      migrate_node,                   there was no last check
       check:b stop,                   there was no last check
       check stop done stop,           `stop` came after
       check wait stop,                a wait of 30s came after
