@@ -123,8 +123,7 @@ public final class LastCheckRule {
     var node = subject(intent);
     var turn = turn(node);
     boolean drains = intent.meaning().kind() == ChangeMeaning.Kind.DRAINS;
-    var calls = intent.key().calls();
-    boolean handsOver = calls.stream().anyMatch(HAND_OVERS::contains) && !calls.contains(REPAIR);
+    boolean handsOver = handsOver(intent);
     boolean takesOut = intent.meaning().takesDown() || (drains && !turn.isDraining)
         || (handsOver && !turn.isHandingOver);
     var age = Duration.between(turn.checked, intent.at());
@@ -132,7 +131,7 @@ public final class LastCheckRule {
       turn.outdate("a wait of " + age.toSeconds() + "s");
     }
     if (takesOut && !turn.isStopped && !turn.flaw.isEmpty() && !isExempt(intent.key())) {
-      violations.add(node + ": " + turn.flaw + ", before `" + intent.title() + "` in " + calls);
+      violations.add(node + ": " + turn.flaw + ", before `" + intent.title() + "` in " + intent.key().calls());
     }
     turn.isDraining |= drains;
     turn.isHandingOver |= handsOver;
@@ -141,9 +140,15 @@ public final class LastCheckRule {
 
   private void complete(Entry.Intent intent) {
     var kind = intent.meaning().kind();
-    if (kind == ChangeMeaning.Kind.STOPS || kind == ChangeMeaning.Kind.STARTS) {
+    // A hand-over inside a `@disrupts` action is recorded as a stop, but its server still runs.
+    if ((kind == ChangeMeaning.Kind.STOPS && !handsOver(intent)) || kind == ChangeMeaning.Kind.STARTS) {
       turn(subject(intent)).isStopped = kind == ChangeMeaning.Kind.STOPS;
     }
+  }
+
+  private static boolean handsOver(Entry.Intent intent) {
+    var calls = intent.key().calls();
+    return calls.stream().anyMatch(HAND_OVERS::contains) && !calls.contains(REPAIR);
   }
 
   /** The node whose turn it is. The change may be sent to another, also from a loop within that turn. */

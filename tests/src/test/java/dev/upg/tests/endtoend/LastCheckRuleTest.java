@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LastCheckRuleTest {
   private static final Map<String, Kind> CHANGES = Map.of("stop", Kind.STOPS, "stop_all", Kind.STOPS, "restart",
       Kind.RESTARTS, "reboot", Kind.REBOOTS, "drain", Kind.DRAINS, "start", Kind.STARTS, "install", Kind.HARMLESS,
-      "transfer_leadership", Kind.HARMLESS, "migrate_node", Kind.HARMLESS);
+      "transfer_leadership", Kind.HARMLESS, "migrate_node", Kind.HARMLESS, "hand_over", Kind.STOPS);
 
   @ParameterizedTest
   @CsvSource(textBlock = """
@@ -44,6 +44,7 @@ final class LastCheckRuleTest {
       check install restart,          `install` came after
       check drain stop,               `drain` came after
       check transfer_leadership stop, `transfer_leadership` came after
+      check hand_over stop,           `hand_over` came after
       check stop start stop,          `stop` came after
       """)
   void aMissingOrOutdatedCheckIsFound(String story, String flaw) {
