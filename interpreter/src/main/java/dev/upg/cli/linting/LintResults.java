@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -40,10 +41,10 @@ public final class LintResults {
       var earlier = seen.get(key);
       // A module's warning can be an error for a playbook that uses it.
       if (earlier == null || (diagnostic.severity() == Severity.ERROR && earlier.severity() != Severity.ERROR)) {
-        found.remove(earlier);
+        var first = Objects.requireNonNullElse(found.remove(earlier), file);
         seen.put(key, diagnostic);
-        found.putIfAbsent(diagnostic, file);
-        filesWithProblems.add(file);
+        found.putIfAbsent(diagnostic, first);
+        filesWithProblems.add(first);
       }
     }
   }

@@ -41,7 +41,7 @@ final class Mutator {
     } else if (node instanceof Statement
         && node.span().text().matches("(?s)(\\w+\\.preflight\\(|require findings\\.is_empty).*")) {
       add(Operator.DROP_PREFLIGHT, node, node.span(), "");
-    } else if (node instanceof Statement.Evaluate && node.span().text().matches("\\w+\\.recover\\(.*")) {
+    } else if (node instanceof Statement.Evaluate && node.span().text().matches("\\w+\\.(recover|await_(recovery|health|sentinel))\\(.*")) {
       add(Operator.DROP_CHECK, node, node.span(), "say \"unchecked\"");
     }
   }
@@ -99,7 +99,7 @@ final class Mutator {
       case "meta_level" -> new Setting("cluster.set_meta_level(\"%s\")", "steady", "lively");
       case "no_secondaries_on" -> new Setting("cluster.set_black_list(%s)", "leaving", "[]");
       case "assign_delay" -> new Setting("cluster.set_leader_setting(\"meta.lb.assign_delay_ms\", \"%s\")",
-          "${pace.assign_delay.milliseconds()}", "DEFAULT");
+          "${timing.assign_delay.milliseconds()}", "DEFAULT");
       case "add_secondary_limit", "restart_window" -> new Setting(
           "cluster.set_leader_setting(\"meta.lb.add_secondary_max_count_for_one_node\", \"%s\")",
           scope.equals("restart_window") ? "0" : "100", "DEFAULT");
