@@ -54,7 +54,7 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
   private static Optional<Nodes> traced(Term list) {
     var value = list.byDefault();
     if (value.node() instanceof Expression.Member field) {
-      return value.fieldSource().flatMap(Nodes::traced).or(() -> namedLike(field, value));
+      return value.fieldSource().flatMap(Nodes::traced).or(() -> namedLike(field, value)).or(() -> ofOnlyGroup(field, value));
     }
     if (value.calls("where", "map", "sort_by")) {
       return traced(value.arguments().getFirst())
@@ -73,6 +73,16 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
     return groups(context.at(field.target()).parts()).stream()
         .filter(group -> List.of(group.name().text(), group.name().text() + "s").contains(field.name().text()))
         .findFirst().map(group -> new Nodes(group, List.of()));
+  }
+
+  /** Some nodes of the one group that the library has made an action's cluster from. Other records may hold only those that are down. */
+  private static Optional<Nodes> ofOnlyGroup(Expression.Member field, Term context) {
+    var record = context.at(field.target());
+    if (!(record.declaration() instanceof Parameter) || context.fieldSource().isPresent()) {
+      return Optional.empty();
+    }
+    return record.byDefault().called().filter(maker -> maker.module().isLibrary() && maker.signature().name().equals("cluster"))
+        .flatMap(any -> ofOneGroup(record.parts(), List.of(record.byDefault())));
   }
 
   private static Optional<Nodes> ofOneGroup(List<Term> parts, List<Term> filters) {
