@@ -29,7 +29,7 @@ public final class LastCheckRule {
   private static final Duration LIFETIME = Duration.ofSeconds(15);
   /** No mark identifies a hand-over. The last two move the leaders of Pegasus's and OpenMLDB's partitions. */
   private static final Set<String> HAND_OVERS = Set.of("transfer_leadership", "hand_over", "migrate_node", "_drain");
-  /** OpenMLDB repairs replicas before it moves any leader. */
+  /** OpenMLDB repairs replicas before it moves any leader, and within its {@code stop}. That takes nothing out of service. */
   private static final String REPAIR = "recover_replicas";
   /** DolphinDB's offline steps stop the whole database on purpose, and Kafka's {@code restore_config} stops a broker that has failed to start. */
   private static final Set<String> EXEMPT_FUNCTIONS = Set.of("stop_all", "roll_back_all", "roll_back_single",
@@ -104,6 +104,7 @@ public final class LastCheckRule {
       case Entry.Moment moment when moment.what() == Entry.Moment.Kind.ANSWER -> outdateAll("a prompt");
       case Entry.Began began -> outdateAll("a " + began.how());
       case Entry.Node node when node.state() == Entry.Node.State.DONE && !node.helper() -> turn(node.node()).end();
+      case Entry.Intent intent when intent.key().calls().contains(REPAIR) -> turn(subject(intent)).outdate("a repair");
       case Entry.Intent intent -> begin(intent);
       case Entry.Result result when intents.containsKey(result.key()) -> complete(intents.get(result.key()));
       default -> {
@@ -147,8 +148,7 @@ public final class LastCheckRule {
   }
 
   private static boolean handsOver(Entry.Intent intent) {
-    var calls = intent.key().calls();
-    return calls.stream().anyMatch(HAND_OVERS::contains) && !calls.contains(REPAIR);
+    return intent.key().calls().stream().anyMatch(HAND_OVERS::contains);
   }
 
   /** The node whose turn it is. The change may be sent to another, also from a loop within that turn. */
