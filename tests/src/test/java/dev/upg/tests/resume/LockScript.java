@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Does what {@code node/lock.sh} does, on the files of a scripted node. */
-final class LockScript {
+public final class LockScript {
   private LockScript() {}
 
   /** Takes the script's arguments, and returns its output. */
-  static String run(List<String> arguments, Map<String, String> files, Instant now) {
+  public static String run(List<String> arguments, Map<String, String> files, Instant now) {
     var action = arguments.get(0);
     var lock = arguments.get(1);
     var record = arguments.get(2);

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Splits a command as a shell does, as far as upg's own quoting needs it. */
-final class ShellWords {
+public final class ShellWords {
   private ShellWords() {}
 
   /** The words before the first semicolon. */
-  static List<String> of(String command) {
+  public static List<String> of(String command) {
     var words = new ArrayList<String>();
     var word = new StringBuilder();
     boolean quoted = false;
