@@ -80,6 +80,8 @@ final class Fold {
       case Entry.Done done -> {
         tree.at(done.place()).doneAt = index;
         tree.at(done.place()).wasDone = true;
+        // An earlier process may have left this wait with a `return`.
+        tree.find(done.place().outcome()).ifPresent(outcome -> outcome.answer = null);
         ended(done.place());
       }
       case Entry.Rescued rescued -> {
