@@ -162,6 +162,8 @@ final class WorstCaseTest {
         Set.of("package.sha256", "package.contents", "package.damage", "report.version", "report._emit", "time.now",
             "time.refresh", "package.entries", "package.listing",
             "report.rollback_with", "report.no_rollback", "service.is_selected",
+            "service.is_confirmed", "service.has_operator", "service.undoes_run", "service.is_postponed",
+            "service.declares",
             "report._accept", "report._has_changed", "report._reason", "service._local_matches", "service._top_level",
             "report.revision", "report.remark", "report.longest", "openmldb._block_has_completed", "openmldb._note",
             "openmldb._noted",
