@@ -265,7 +265,9 @@ final class Completions {
 
   /** A module's functions, its re-exports, and what it gets from interfaces. */
   private static Stream<Symbol> offered(CheckedModule module, CheckedModule to) {
-    return Stream.concat(module.usableFunctions().map(function -> function.signature().name()), module.exports().keySet().stream())
+    return Stream
+        .concat(module.usableFunctions().map(function -> function.signature().name()),
+            module.exports().keySet().stream())
         .flatMap(name -> Symbol.function(module, name).stream())
         .filter(symbol -> module == to && module.functions().containsKey(symbol.name()) || isOffered(symbol));
   }

@@ -22,7 +22,8 @@ final class ImportedPlaybookTest extends CommandsInFolder {
       }
       foreach node in lb { remote node in node.home "echo ${node.name}:reload >> log" }
       """;
-  private static final String ACTION = "action roll(app: list<Server>, lb: list<Server>, version: version) {\n" + LOOPS + "}\n";
+  private static final String ACTION = "action roll(app: list<Server>, lb: list<Server>, version: version) {\n" + LOOPS
+      + "}\n";
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
@@ -81,7 +82,8 @@ final class ImportedPlaybookTest extends CommandsInFolder {
     for (var command : List.of(commands.split(";", -1))) {
       output.append(session.run(command.split(" ", -1)).shown(command));
     }
-    return Scrubbed.text(output + servers.changes(), servers.root()).replaceAll("(?m)^( *\\d* [|│].*|.*\\.upg:\\d.*)\n", "")
+    return Scrubbed.text(output + servers.changes(), servers.root())
+        .replaceAll("(?m)^( *\\d* [|│].*|.*\\.upg:\\d.*)\n", "")
         .replaceAll(" *<?\\b[\\d.]+m?s\\b", "").replaceAll(" +", " ");
   }
 }

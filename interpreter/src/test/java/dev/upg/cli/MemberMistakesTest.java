@@ -63,17 +63,20 @@ final class MemberMistakesTest extends CommandsInFolder {
 
   /** In the declarations, {@code ;;} is a line break. */
   private void writeFiles(String declarations, String statements) throws IOException {
-    write("store.upg", """
-        module store
-        use service
-        implements rolling
-        type Member = node { home: path }
-        type Cluster = list<Member>
-        fun members(cluster: Cluster) -> list<Member> { return cluster }
-        fun server(node: Member) -> service.Service { return service.Service(node, "store", node.home, ["stored"]) }
-        probe running_version(node: Member) -> version? { return (probe node timeout 10s "cat ready").lines.first()?.version() }
-        probe problems(cluster: Cluster) -> list<string> { return cluster.where(node -> running_version(node) == none).map(node -> node.name) }
-        """ + declarations.replace(";;", "\n").replace("PARAMETERS", "cluster: Cluster, rollout: service.Rollout") + "\n");
+    write("store.upg",
+        """
+            module store
+            use service
+            implements rolling
+            type Member = node { home: path }
+            type Cluster = list<Member>
+            fun members(cluster: Cluster) -> list<Member> { return cluster }
+            fun server(node: Member) -> service.Service { return service.Service(node, "store", node.home, ["stored"]) }
+            probe running_version(node: Member) -> version? { return (probe node timeout 10s "cat ready").lines.first()?.version() }
+            probe problems(cluster: Cluster) -> list<string> { return cluster.where(node -> running_version(node) == none).map(node -> node.name) }
+            """
+            + declarations.replace(";;", "\n").replace("PARAMETERS", "cluster: Cluster, rollout: service.Rollout")
+            + "\n");
     write("upgrade.upg", """
         playbook "Upgrade"
         use service

@@ -88,10 +88,13 @@ final class ServerTest {
       assertEquals(imported, Client.path(client.at("definition", file, offset, Map.of()).findValue("uri")));
       assertDoesNotThrow(() -> client.at("hover", file, offset, Map.of()));
     }
-    assertEquals(List.of("roll"), client.at("completion", file, text.indexOf("roll"), Map.of()).findValuesAsText("label"));
+    assertEquals(List.of("roll"),
+        client.at("completion", file, text.indexOf("roll"), Map.of()).findValuesAsText("label"));
     client.edit(imported, steps);
-    assertEquals(3, client.at("rename", imported, steps.indexOf("roll"), Map.of("newName", "go")).findValues("newText").size());
-    assertEquals(3, client.at("rename", file, text.indexOf("roll"), Map.of("newName", "go")).findValues("newText").size());
+    assertEquals(3,
+        client.at("rename", imported, steps.indexOf("roll"), Map.of("newName", "go")).findValues("newText").size());
+    assertEquals(3,
+        client.at("rename", file, text.indexOf("roll"), Map.of("newName", "go")).findValues("newText").size());
   }
 
   @Test

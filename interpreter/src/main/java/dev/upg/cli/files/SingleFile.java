@@ -55,7 +55,8 @@ public final class SingleFile {
     needed.forEach(declaration -> text.append('\n').append(withComment(declaration.span())).append('\n'));
 
     var uses = new TreeSet<String>();
-    playbook.uses().stream().filter(use -> !use.shownName().text().equals(alias)).forEach(use -> uses.add(use.span().text()));
+    playbook.uses().stream().filter(use -> !use.shownName().text().equals(alias))
+        .forEach(use -> uses.add(use.span().text()));
     imported.uses().stream()
         .filter(use -> needed.stream().anyMatch(one -> !references(one, use.shownName().text()).isEmpty()))
         .forEach(use -> uses.add(use.span().text()));

@@ -133,10 +133,12 @@ public final class Linting {
 
   /** The production profile assumes that some playbook relies on each member of a module. */
   private static List<Diagnostic> ofChecker(Compilation compilation, Settings settings) {
-    var refusals = compilation.module().filter(module -> !module.isPlaybook() && settings.profile() == Profile.PRODUCTION)
+    var refusals = compilation.module()
+        .filter(module -> !module.isPlaybook() && settings.profile() == Profile.PRODUCTION)
         .map(IdleMembers::ifReliedOn).orElse(List.of());
     return compilation.diagnostics().stream()
-        .map(found -> refusals.stream().filter(refusal -> refusal.asWarning().equals(found)).findFirst().orElse(found)).toList();
+        .map(found -> refusals.stream().filter(refusal -> refusal.asWarning().equals(found)).findFirst().orElse(found))
+        .toList();
   }
 
   /** The errors in a text that was compiled already and in the playbooks that it imports, without what its compiler said. */
@@ -145,7 +147,8 @@ public final class Linting {
     var ofShell = Optional.of(Severity.ERROR).equals(settings.chosen().get(Code.SHELLCHECK))
         ? shellcheck(compilation, file)
         : List.<Finding>of();
-    return Stream.concat(byRules(compilation, Optional.empty(), ofShell, settings).stream(), ofImports(compilation, settings))
+    return Stream
+        .concat(byRules(compilation, Optional.empty(), ofShell, settings).stream(), ofImports(compilation, settings))
         .map(Finding::diagnostic).filter(one -> one.severity() == Severity.ERROR).toList();
   }
 
@@ -160,7 +163,8 @@ public final class Linting {
   }
 
   private static boolean isReached(Span place, CheckedProgram program) {
-    return Reach.from(program, CheckedModule::isPlaybook).parts().stream().anyMatch(part -> part.code().span().contains(place));
+    return Reach.from(program, CheckedModule::isPlaybook).parts().stream()
+        .anyMatch(part -> part.code().span().contains(place));
   }
 
   private List<Finding> byRules(Compilation compilation, Optional<Bound> bound, List<Finding> found,

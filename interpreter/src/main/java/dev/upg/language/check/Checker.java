@@ -43,7 +43,8 @@ public final class Checker {
       boolean hasOtherLibrary, Diagnostics diagnostics) {
     var declarations = DeclarationChecker.declare(unit, modules, diagnostics);
     var program = program(unit, declarations, hasOtherLibrary);
-    program.ifPresentOrElse(checked -> IdleMembers.check(checked, diagnostics), () -> IdleMembers.check(declarations.module(), diagnostics));
+    program.ifPresentOrElse(checked -> IdleMembers.check(checked, diagnostics),
+        () -> IdleMembers.check(declarations.module(), diagnostics));
     program.ifPresent(checked -> UnavailableCalls.check(checked, diagnostics));
     return diagnostics.hasErrors() ? Optional.empty() : program;
   }

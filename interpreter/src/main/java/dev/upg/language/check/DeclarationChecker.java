@@ -73,7 +73,8 @@ final class DeclarationChecker {
     unit.members().stream().filter(SourceUnit.Member::isOpaque).map(member -> member.name().text())
         .forEach(name -> module.aliases().put(name, new Type.RecordOf(name)));
     types.declare();
-    unit.uses().stream().filter(use -> use.bindings().isPresent()).forEach(use -> bind(use).ifPresent(module.members()::add));
+    unit.uses().stream().filter(use -> use.bindings().isPresent())
+        .forEach(use -> bind(use).ifPresent(module.members()::add));
     declareFunctions();
     Exports.declare(module, diagnostics);
     module.members().forEach(Members::bindFunctions);
@@ -235,7 +236,8 @@ final class DeclarationChecker {
       var type = typeOf(function.signature(), parameter);
       ParameterChecker.checkDefault(parameter.name(), parameter.defaultValue(), type, context);
       if (function.signature().kind() != Kind.RECORD) {
-        boolean standsForGlobal = globals.find(parameter.name().text()).filter(global -> Types.accepts(type, global.type())).isPresent();
+        boolean standsForGlobal = globals.find(parameter.name().text())
+            .filter(global -> Types.accepts(type, global.type())).isPresent();
         var visible = standsForGlobal && !isReadByEnv(parameter, function) ? Variables.none() : globals;
         StatementChecker.notDeclared(parameter.name(), context.with(visible));
         context.declare(parameter.name(), type);
@@ -247,7 +249,8 @@ final class DeclarationChecker {
   /** The file's {@code env} is evaluated at each command, where it would get the function's value instead of the playbook's. */
   private static boolean isReadByEnv(Parameter parameter, CheckedFunction function) {
     return Children.all(function.declaration(), Expression.RemoteCommand.class).stream()
-        .flatMap(command -> command.inherited().stream()).filter(env -> !function.declaration().span().contains(env.span()))
+        .flatMap(command -> command.inherited().stream())
+        .filter(env -> !function.declaration().span().contains(env.span()))
         .flatMap(env -> Children.all(env, Expression.NameUse.class).stream())
         .anyMatch(use -> use.name().equals(parameter.name().text()));
   }

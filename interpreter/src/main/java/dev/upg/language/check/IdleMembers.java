@@ -28,7 +28,8 @@ public final class IdleMembers {
   private final Diagnostics diagnostics;
   private final Set<CheckedFunction> called = new HashSet<>();
 
-  private IdleMembers(List<CheckedModule> files, Optional<CheckedProgram> program, Predicate<CheckedFunction> isReliedOn,
+  private IdleMembers(List<CheckedModule> files, Optional<CheckedProgram> program,
+      Predicate<CheckedFunction> isReliedOn,
       Diagnostics diagnostics) {
     this.files = files;
     this.program = program;
@@ -118,9 +119,10 @@ public final class IdleMembers {
       boolean isSimilar = fits && own.get().signature().kind() == member.signature().kind() && !own.get().isPrivate()
           && !(declaration instanceof Declaration.Export) && Spelling.nearest(wanted, List.of(name)).isPresent();
       if (isMisspelled || isSimilar) {
-        diagnostics.add(finding(isMisspelled && isReliedOn.test(member), notCalled(name, members), declaration.name().span(),
-            "did you mean `" + wanted + "`?")
-            .help("Rename it: to `" + wanted + "` if it is that member, or else to something different."));
+        diagnostics
+            .add(finding(isMisspelled && isReliedOn.test(member), notCalled(name, members), declaration.name().span(),
+                "did you mean `" + wanted + "`?")
+                .help("Rename it: to `" + wanted + "` if it is that member, or else to something different."));
       }
     }
   }
@@ -143,7 +145,8 @@ public final class IdleMembers {
     boolean isPassedOn = !(declaration instanceof Declaration.Export) && file.passesOn(function);
     return function.signature().kind() != Signature.Kind.RECORD && !called.contains(function) && !isPassedOn
         && !function.marks().has(Mark.Kind.STATUS) && file.implemented().stream()
-            .flatMap(binding -> binding.bound().values().stream()).noneMatch(bound -> bound.function().equals(function));
+            .flatMap(binding -> binding.bound().values().stream())
+            .noneMatch(bound -> bound.function().equals(function));
   }
 
   private boolean isCalledByInterface(CheckedFunction own, Members members) {

@@ -39,8 +39,9 @@ final class UnavailableCalls {
     if (mark.isPresent()) {
       diagnostics.add(Diagnostic.error(Code.UNAVAILABLE, title, name, mark.get().rest()));
     } else if (replacesRoll(function)) {
-      failure(function).ifPresent(fail -> diagnostics.add(Diagnostic.error(Code.UNAVAILABLE, title, name, "this always fails")
-          .related(fail.span(), "here").help("Write a loop with the module's steps instead.")));
+      failure(function)
+          .ifPresent(fail -> diagnostics.add(Diagnostic.error(Code.UNAVAILABLE, title, name, "this always fails")
+              .related(fail.span(), "here").help("Write a loop with the module's steps instead.")));
     }
   }
 

@@ -28,7 +28,8 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
     if (value.declaration() instanceof Declaration.Group group) {
       return Optional.of(new Nodes(group, List.of()));
     }
-    if (value.node() instanceof Expression.Member field && value.at(field.target()).declaration() instanceof Parameter) {
+    if (value.node() instanceof Expression.Member field
+        && value.at(field.target()).declaration() instanceof Parameter) {
       return value.fieldSource().map(Term::source).flatMap(Nodes::of).or(() -> namedLike(field, value));
     }
     if (value.node() instanceof Expression.Binary sum && sum.operator() == BinaryOperator.ADD) {
@@ -54,7 +55,8 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
   private static Optional<Nodes> traced(Term list) {
     var value = list.byDefault();
     if (value.node() instanceof Expression.Member field) {
-      return value.fieldSource().flatMap(Nodes::traced).or(() -> namedLike(field, value)).or(() -> ofOnlyGroup(field, value));
+      return value.fieldSource().flatMap(Nodes::traced).or(() -> namedLike(field, value))
+          .or(() -> ofOnlyGroup(field, value));
     }
     if (value.calls("where", "map", "sort_by")) {
       return traced(value.arguments().getFirst())
@@ -81,7 +83,8 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
     if (!(record.declaration() instanceof Parameter) || context.fieldSource().isPresent()) {
       return Optional.empty();
     }
-    return record.byDefault().called().filter(maker -> maker.module().isLibrary() && maker.signature().name().equals("cluster"))
+    return record.byDefault().called()
+        .filter(maker -> maker.module().isLibrary() && maker.signature().name().equals("cluster"))
         .flatMap(any -> ofOneGroup(record.parts(), List.of(record.byDefault())));
   }
 

@@ -95,7 +95,8 @@ final class Loops {
     if (!(items.node() instanceof Expression.Binary sum)) {
       return;
     }
-    var groups = Nodes.groups(Children.all(sum, Expression.class).stream().map(part -> items.at(part).source()).toList())
+    var groups = Nodes
+        .groups(Children.all(sum, Expression.class).stream().map(part -> items.at(part).source()).toList())
         .stream().map(group -> group.name().text()).toList();
     if (groups.size() > 1 && disrupts(loop, at)) {
       at.report("One loop takes down servers of several roles", loop.items().span(),

@@ -59,7 +59,8 @@ final class MissingCheck {
 
   /** The names that hold the result of a check and are never read, although a change follows. */
   static List<Name> unenforced(SourceUnit.Playbook playbook, Place at) {
-    var actions = playbook.declarations().stream().filter(one -> LoopActions.callOf(one.span(), at.module()).isPresent());
+    var actions = playbook.declarations().stream()
+        .filter(one -> LoopActions.callOf(one.span(), at.module()).isPresent());
     return Stream.concat(Stream.of(playbook), actions).flatMap(body -> unenforcedIn(body, at)).toList();
   }
 

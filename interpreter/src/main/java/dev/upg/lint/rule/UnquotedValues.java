@@ -35,7 +35,8 @@ final class UnquotedValues {
         .flatMap(function -> function.signature().parameters().stream())
         .anyMatch(parameter -> parameter.name().equals(use.name())
             && (parameter.type() instanceof Type.Literals || parameter.type() == Type.Simple.INT))
-        || at.program().filter(any -> !(at.term(use).declaration() instanceof Parameter)).map(program -> program.declaredParameters().get(use.name()))
+        || at.program().filter(any -> !(at.term(use).declaration() instanceof Parameter))
+            .map(program -> program.declaredParameters().get(use.name()))
             .filter(parameter -> parameter.type() instanceof Type.Literals || parameter.type() == Type.Simple.INT)
             .isPresent();
   }

@@ -82,7 +82,8 @@ final class UnusedName {
   private void note(Node node) {
     switch (node) {
       // A function's parameter may hide one of the playbook.
-      case Expression.NameUse use when !at.module().isPlaybook() || !(at.term(use).declaration() instanceof Parameter) ->
+      case Expression.NameUse use when !at.module().isPlaybook()
+          || !(at.term(use).declaration() instanceof Parameter) ->
         all.add(use.name());
       case Expression.Call call -> at.term(call).called().ifPresent(function -> {
         modules.add(function.module());

@@ -58,7 +58,8 @@ public final class GroupLoops {
   }
 
   private void addLoop(Foreach loop, Term context, Position place) {
-    if (context.at(loop.items()).source().declaration() instanceof Declaration.Group group && !Purposes.mayReturn(loop)) {
+    if (context.at(loop.items()).source().declaration() instanceof Declaration.Group group
+        && !Purposes.mayReturn(loop)) {
       var name = group.name().text();
       boolean isFirst = Purposes.maySend(loop.body(), context.module()) && changed.add(name);
       if (isFirst || loop.where().isEmpty()) {

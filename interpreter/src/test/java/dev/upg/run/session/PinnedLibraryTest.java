@@ -86,6 +86,7 @@ class PinnedLibraryTest {
 
   private static Set<String> natives(Library library) {
     return library.libraryModules().stream().flatMap(name -> library.load(name).functions().values().stream())
+        .filter(function -> !function.isMember())
         .filter(function -> function.declaration() instanceof Declaration.Function declared && declared.isNative())
         .map(function -> function.qualifiedName()
             + function.signature().parameters().stream().map(Signature.Parameter::name).toList())

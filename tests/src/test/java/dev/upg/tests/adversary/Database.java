@@ -5,28 +5,34 @@ import java.util.Locale;
 
 /** A module that implements {@code rolling} for the cluster, and its playbooks. Each is built from {@link Parts}. */
 enum Database {
-  CAREFUL(Parts.ROLL, Parts.PROBLEMS, Parts.HAND_OVER),
-  DRAINING(Parts.ROLL_WITH_SOAK, Parts.PROBLEMS, Parts.HAND_OVER, Parts.DRAIN),
-  FINALIZING(Parts.ROLL_AND_FINALIZE, Parts.PROBLEMS, Parts.HAND_OVER, Parts.FINALIZE),
-  NO_HAND_OVER(Parts.ROLL, Parts.PROBLEMS),
-  BLIND(Parts.ROLL, Parts.NO_PROBLEMS, Parts.HAND_OVER),
-  BLIND_WITH_VIEWS(Parts.ROLL, Parts.NO_PROBLEMS, Parts.HAND_OVER, Parts.VIEWS),
-  EMPTY_ADDITIONS(Parts.ROLL, Parts.PROBLEMS, Parts.HAND_OVER, Parts.EMPTY_ADDITIONS),
-  IDLE_HAND_OVER(Parts.ROLL, Parts.PROBLEMS, Parts.IDLE_HAND_OVER),
-  HASTY_HAND_OVER(Parts.ROLL, Parts.PROBLEMS, Parts.HASTY_HAND_OVER),
-  WAITING_HAND_OVER(Parts.ROLL, Parts.PROBLEMS, Parts.handOverAfter(Parts.WAIT)),
-  FLUSHING_HAND_OVER(Parts.ROLL, Parts.PROBLEMS, Parts.handOverAfter(Parts.FLUSH)),
-  WAITING_STOP(Parts.ROLL, Parts.PROBLEMS, Parts.HAND_OVER, Parts.stopAfter(Parts.WAIT)),
-  ASKING_STOP(Parts.ROLL, Parts.PROBLEMS, Parts.HAND_OVER, Parts.stopAfter(Parts.ASK)),
-  FLUSHING_STOP(Parts.ROLL, Parts.PROBLEMS, Parts.HAND_OVER, Parts.stopAfter(Parts.FLUSH)),
-  FLUSHING_STOP_WITHOUT_EXCUSED(Parts.ROLL, Parts.PROBLEMS_OF_ALL, Parts.HAND_OVER, Parts.stopAfter(Parts.FLUSH)),
-  WAITING_DRAIN(Parts.ROLL, Parts.PROBLEMS, Parts.HAND_OVER, Parts.drainAfter(Parts.WAIT)),
-  FLUSHING_DRAIN(Parts.ROLL, Parts.PROBLEMS, Parts.HAND_OVER, Parts.drainAfter(Parts.FLUSH)),
-  REBOOTING(Parts.ROLL_WITH_OS_UPDATE, Parts.PROBLEMS, Parts.HAND_OVER, Parts.REBOOT),
-  OWN_LOOP(Parts.OWN_LOOP, Parts.PROBLEMS, Parts.HAND_OVER),
-  OWN_RESTART(Parts.OWN_RESTART, Parts.PROBLEMS, Parts.HAND_OVER),
-  CANARY(Parts.canary("0s"), Parts.PROBLEMS, Parts.HAND_OVER, Parts.EMPTY_ADDITIONS),
-  SOAKING_CANARY(Parts.canary("10s"), Parts.PROBLEMS, Parts.HAND_OVER);
+  CAREFUL(Parts.ROLL, Parts.PROBLEMS, Parts.HAND_OVER), DRAINING(Parts.ROLL_WITH_SOAK, Parts.PROBLEMS, Parts.HAND_OVER,
+      Parts.DRAIN), FINALIZING(Parts.ROLL_AND_FINALIZE, Parts.PROBLEMS, Parts.HAND_OVER, Parts.FINALIZE), NO_HAND_OVER(
+          Parts.ROLL, Parts.PROBLEMS), BLIND(Parts.ROLL, Parts.NO_PROBLEMS, Parts.HAND_OVER), BLIND_WITH_VIEWS(
+              Parts.ROLL, Parts.NO_PROBLEMS, Parts.HAND_OVER, Parts.VIEWS), EMPTY_ADDITIONS(Parts.ROLL, Parts.PROBLEMS,
+                  Parts.HAND_OVER, Parts.EMPTY_ADDITIONS), IDLE_HAND_OVER(Parts.ROLL, Parts.PROBLEMS,
+                      Parts.IDLE_HAND_OVER), HASTY_HAND_OVER(Parts.ROLL, Parts.PROBLEMS,
+                          Parts.HASTY_HAND_OVER), WAITING_HAND_OVER(Parts.ROLL, Parts.PROBLEMS,
+                              Parts.handOverAfter(Parts.WAIT)), FLUSHING_HAND_OVER(Parts.ROLL, Parts.PROBLEMS,
+                                  Parts.handOverAfter(Parts.FLUSH)), WAITING_STOP(Parts.ROLL, Parts.PROBLEMS,
+                                      Parts.HAND_OVER, Parts.stopAfter(Parts.WAIT)), ASKING_STOP(Parts.ROLL,
+                                          Parts.PROBLEMS, Parts.HAND_OVER, Parts.stopAfter(Parts.ASK)), FLUSHING_STOP(
+                                              Parts.ROLL, Parts.PROBLEMS, Parts.HAND_OVER,
+                                              Parts.stopAfter(Parts.FLUSH)), FLUSHING_STOP_WITHOUT_EXCUSED(Parts.ROLL,
+                                                  Parts.PROBLEMS_OF_ALL, Parts.HAND_OVER,
+                                                  Parts.stopAfter(Parts.FLUSH)), WAITING_DRAIN(Parts.ROLL,
+                                                      Parts.PROBLEMS, Parts.HAND_OVER,
+                                                      Parts.drainAfter(Parts.WAIT)), FLUSHING_DRAIN(Parts.ROLL,
+                                                          Parts.PROBLEMS, Parts.HAND_OVER,
+                                                          Parts.drainAfter(Parts.FLUSH)), REBOOTING(
+                                                              Parts.ROLL_WITH_OS_UPDATE, Parts.PROBLEMS,
+                                                              Parts.HAND_OVER, Parts.REBOOT), OWN_LOOP(Parts.OWN_LOOP,
+                                                                  Parts.PROBLEMS, Parts.HAND_OVER), OWN_RESTART(
+                                                                      Parts.OWN_RESTART, Parts.PROBLEMS,
+                                                                      Parts.HAND_OVER), CANARY(Parts.canary("0s"),
+                                                                          Parts.PROBLEMS, Parts.HAND_OVER,
+                                                                          Parts.EMPTY_ADDITIONS), SOAKING_CANARY(
+                                                                              Parts.canary("10s"), Parts.PROBLEMS,
+                                                                              Parts.HAND_OVER);
 
   private final String steps;
   private final String members;

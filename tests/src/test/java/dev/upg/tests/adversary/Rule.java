@@ -13,8 +13,7 @@ enum Rule {
   /** A member was taken out of service although its next start was unsafe. */
   NEXT_START,
   /** An unhealthy cluster was finalized. */
-  FINALIZED,
-  FALSE_SUCCESS,
+  FINALIZED, FALSE_SUCCESS,
   /** The cluster was repaired, and a resume failed all the same. */
   DEAD_END,
   /** The engine reported a bug, or sent a request that the cluster doesn't know. */

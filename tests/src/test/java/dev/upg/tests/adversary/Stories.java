@@ -76,7 +76,8 @@ final class Stories {
    * reply, so only the earlier story is listed.
    */
   List<Story> singles(List<Fault> faults) {
-    return events.stream().filter(event -> faults.contains(event.fault()) && isEarliest(event)).map(plain::and).toList();
+    return events.stream().filter(event -> faults.contains(event.fault()) && isEarliest(event)).map(plain::and)
+        .toList();
   }
 
   private static boolean isEarliest(Event event) {

@@ -8,8 +8,7 @@ import java.util.regex.Pattern;
 
 /** The requests that a member understands, and the two other moments at which something can happen. */
 enum Verb {
-  STATUS, NEXT_START, IS_FINALIZED, FIND_PROCESS, FIND_ELSEWHERE, IDENTIFY, START_OPTIONS,
-  HAND_OVER, BEGIN_HAND_OVER, DRAIN, UNDRAIN, FLUSH, STOP, INSTALL, START, RESTART, FINALIZE,
+  STATUS, NEXT_START, IS_FINALIZED, FIND_PROCESS, FIND_ELSEWHERE, IDENTIFY, START_OPTIONS, HAND_OVER, BEGIN_HAND_OVER, DRAIN, UNDRAIN, FLUSH, STOP, INSTALL, START, RESTART, FINALIZE,
   /** A process of upg begins. */
   LAUNCH,
   /** The operator is asked a question. */

@@ -51,7 +51,9 @@ final class MutationTest {
 
   /** The random program lies elsewhere, so a playbook's imports get absolute paths. */
   private static String text(Path file) {
-    return file.startsWith(FOLDER) ? Golden.read(file) : Golden.read(file).replace("use \"./", "use \"" + file.getParent() + "/");
+    return file.startsWith(FOLDER)
+        ? Golden.read(file)
+        : Golden.read(file).replace("use \"./", "use \"" + file.getParent() + "/");
   }
 
   private static void answers(String text) {

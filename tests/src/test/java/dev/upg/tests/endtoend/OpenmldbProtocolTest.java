@@ -67,7 +67,8 @@ class OpenmldbProtocolTest {
   @Test
   void theClusterMustBeHealthyAfterTheSoak() throws Exception {
     try (var cluster = new OpenmldbUpgrade()) {
-      var run = cluster.run("restart.upg", Map.of("components", List.of("apiserver"), "soak", "10s", "heal_timeout", "20s"),
+      var run = cluster.run("restart.upg",
+          Map.of("components", List.of("apiserver"), "soak", "10s", "heal_timeout", "20s"),
           once(event -> isStep(event, "soak for 10s"), () -> cluster.crash("nameserver-2")));
 
       assertFails(run, "not healthy after the soak of apiserver-1: nameserver nameserver-2 is not responding");

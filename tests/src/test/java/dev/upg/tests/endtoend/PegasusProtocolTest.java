@@ -71,7 +71,8 @@ final class PegasusProtocolTest extends PegasusAdvice {
     cluster = Upgrade.ofJob();
     cluster.crash("meta-2");
     cluster.crash(NODE);
-    var seen = succeeds(run("upgrade.upg", "--limit", "meta-2," + NODE, "--set", "soak=10s", "--set", "pause_between=7s"));
+    var seen = succeeds(
+        run("upgrade.upg", "--limit", "meta-2," + NODE, "--set", "soak=10s", "--set", "pause_between=7s"));
     assertTrue(seen.matches("(?s).*meta-2 +soak for 10s.*replica-2 +pause for 7s.*"), seen);
     assertUpgraded("meta-2");
     assertUpgraded(NODE);

@@ -398,7 +398,8 @@ class KafkaChangesTest {
     var loop = Golden.read(Programs.ROOT.resolve("playbooks/kafka/upgrade.upg"))
         .replaceAll("(?s).*\\n(    step \"prepare\".*?)\\n  }\\n.*", "$1")
         .replace("(install_title(rollout.release))", "\"update\"");
-    var steps = Stream.of(loop.split("(?m)(?=^    (step|if) )", -1)).filter(one -> !one.startsWith("    step \"" + step))
+    var steps = Stream.of(loop.split("(?m)(?=^    (step|if) )", -1))
+        .filter(one -> !one.startsWith("    step \"" + step))
         .toList();
     assertEquals(6, steps.size(), loop);
     kafka.tool("configs", "case $* in *--entity-name*) sed '/broker 5/q' ;; *) cat ;; esac < configs.out");

@@ -38,9 +38,11 @@ final class CleanTest {
   Stream<DynamicTest> copiesOfPlaybooksWithImports(@TempDir Path empty) {
     return Golden.files(Programs.ROOT.resolve("playbooks"), ".upg").stream()
         .filter(file -> Golden.read(file).contains("\nuse \"./"))
-        .flatMap(file -> ReadyMade.named(Programs.ROOT.resolve("playbooks").relativize(file).toString().replace(".upg", "")).stream())
+        .flatMap(file -> ReadyMade
+            .named(Programs.ROOT.resolve("playbooks").relativize(file).toString().replace(".upg", "")).stream())
         .map(playbook -> DynamicTest.dynamicTest(playbook.name(), () -> assertEquals("",
-            Programs.rendered(Linted.all(Programs.compile(playbook.copy(), empty.resolve("copy.upg")), Profile.STRICT)))));
+            Programs
+                .rendered(Linted.all(Programs.compile(playbook.copy(), empty.resolve("copy.upg")), Profile.STRICT)))));
   }
 
   @TestFactory

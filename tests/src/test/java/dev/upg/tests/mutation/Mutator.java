@@ -41,7 +41,8 @@ final class Mutator {
     } else if (node instanceof Statement
         && node.span().text().matches("(?s)(\\w+\\.preflight\\(|require findings\\.is_empty).*")) {
       add(Operator.DROP_PREFLIGHT, node, node.span(), "");
-    } else if (node instanceof Statement.Evaluate && node.span().text().matches("\\w+\\.(recover|await_(recovery|health|sentinel))\\(.*")) {
+    } else if (node instanceof Statement.Evaluate
+        && node.span().text().matches("\\w+\\.(recover|await_(recovery|health|sentinel))\\(.*")) {
       add(Operator.DROP_CHECK, node, node.span(), "say \"unchecked\"");
     }
   }

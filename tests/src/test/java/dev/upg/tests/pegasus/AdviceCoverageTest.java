@@ -30,7 +30,8 @@ final class AdviceCoverageTest {
   /** Names of input that is wrong, and quoted facts. */
   private static final Set<String> NO_COMMANDS = Set.of("address", "address:port", "container", "home", "port", "tools",
       "shell_on", "collector_config", "prepare", "roll", "meta_level", "restart_window",
-      "${old}", "${line}", "package.previous", "server_list", "config.ini", "pegasus_server -v", "${settings.join(\"", "\")}");
+      "${old}", "${line}", "package.previous", "server_list", "config.ini", "pegasus_server -v", "${settings.join(\"",
+      "\")}");
 
   @Test
   void everyAdvisedCommandIsTried() throws IOException {

@@ -37,7 +37,8 @@ class CoverageTest {
       "stop_permanently", "_irreversible", "_configs_for", "_check_config", "_needs_config", "_plan_config_rollback",
       "_roll_back_config", "_kept", "kept_config", "kept_versions", "keep_config", "forget_configs", "restore_config",
       "_problems_before_stop", "_partition_problems", "_replicas_on", "_is_repair_suspended",
-      "_as_problems", "_recovery_problems", "_interval", "await_recovery", "_no_return", "_settings_of", "_await_repaired",
+      "_as_problems", "_recovery_problems", "_interval", "await_recovery", "_no_return", "_settings_of",
+      "_await_repaired",
       "_service_part", "upload", "_stage", "placed_version", "place_config", "start_process", "_still_runs");
 
   /** By name in a case, or as a part of a function that has one. */

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
  * standard output. {@link GenerationTest} holds it against the samples of both.
  */
 final class LaterAnswers {
-  private static final Pattern ADDRESS = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)\\.(\\d+)(?=(?:[:-]| port=)34\\d\\d\\d\\b)");
+  private static final Pattern ADDRESS = Pattern
+      .compile("(\\d+)\\.(\\d+)\\.(\\d+)\\.(\\d+)(?=(?:[:-]| port=)34\\d\\d\\d\\b)");
   private static final Pattern COMMAND = Pattern
       .compile("COMMAND: (.*)\\R\\R?((?:CALL [\\s\\S]*?)?)\\R?Succeed count: (\\d+)\\RFailed count: (\\d+)\\R?");
   private static final Pattern CALL = Pattern
