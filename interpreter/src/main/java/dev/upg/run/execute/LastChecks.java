@@ -61,10 +61,13 @@ final class LastChecks {
     return result;
   }
 
-  /** Whether this is an interlock's own wait that no completed change has relied on. A resume repeats it, as it would a {@code require}. */
+  /**
+   * Whether this is an interlock's own wait that no completed change has relied on. A resume repeats it, as it would a {@code require}. It passes
+   * through an {@code enter} even on its way to a stopped server or to the {@code leave}, so there the check is repeated only before a change.
+   */
   boolean startsOver(Statement statement, Frame frame) {
     return statement instanceof WaitUntil wait && Interlocks.isLastCheck(wait, frame.module())
-        && !run.ledger().history().isActedOn(frame.place());
+        && !frame.place().isIn(Step.Part.ENTER) && !run.ledger().history().isActedOn(frame.place());
   }
 
   void beforeSleep(Frame frame) {
