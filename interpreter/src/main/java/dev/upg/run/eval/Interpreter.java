@@ -29,6 +29,11 @@ public interface Interpreter {
     return value;
   }
 
+  /** What {@link #first} has kept outside the journal, as a plan does. */
+  default Optional<String> unrecordedFirst(String key) {
+    return Optional.empty();
+  }
+
   /** A context of its own for a thread that probes ahead. */
   Context ahead();
 

@@ -191,7 +191,8 @@ public final class NativeCall {
   }
 
   public Optional<Notes.Note> noted(String key) {
-    return frame.ledger().notes().get(frame.reporter().hideSecrets(key));
+    return frame.ledger().notes().get(frame.reporter().hideSecrets(key))
+        .or(() -> frame.context().interpreter().unrecordedFirst(key).map(value -> new Notes.Note(value, false)));
   }
 
   /** Reads from a node. The journal keeps the value of the whole function, not this answer. */

@@ -81,6 +81,11 @@ final class Planner implements Interpreter {
   }
 
   @Override
+  public Optional<String> unrecordedFirst(String key) {
+    return Optional.ofNullable(firsts.get(key));
+  }
+
+  @Override
   public boolean isConfirmed(String question) {
     return confirmed.contains(question);
   }
