@@ -8,7 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.upg.Golden;
 import dev.upg.Thorough;
 import dev.upg.cli.terminal.Exit;
-import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
+import dev.upg.run.json.RecordCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ final class DetachTest {
       var followed = new Session(folder).run("show", "--follow");
       assertEquals(Exit.STOPPED, followed.code());
       assertEquals("enter begun second leave", log());
-      assertFalse(runFile("journal").contains("\"" + Entry.Moment.Kind.QUESTION + "\""), "nobody was prompted");
+      assertFalse(runFile("journal").contains(RecordCodec.name(Moment.PromptOpened.class)), "nobody was prompted");
       Golden.compare(EXPECTED, Scrubbed.text(parent.seen() + "\n" + followed.shown("show --follow"), folder).replaceAll(
           "(, as process|kill) \\d+", "$1 1"));
     }

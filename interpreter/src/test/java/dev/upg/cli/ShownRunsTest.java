@@ -13,6 +13,7 @@ import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.RunFolder;
@@ -170,7 +171,7 @@ final class ShownRunsTest extends CommandsInFolder {
     var run = RunFolder.create(folder, AT, ZoneOffset.UTC);
     try (var journal = JournalFile.create(run.journal(), opened())) {
       journal.keep(new Entry.Began(AT, "run", "ops", "control", 1));
-      journal.keep(new Entry.Moment(AT, Entry.Moment.Kind.STOPPING, "Ctrl-C"));
+      journal.keep(new Moment.Stopping(AT, "Ctrl-C"));
       var page = run("show").out();
       assertTrue(page.contains("running: stopping, last update"), page);
       assertTrue(page.contains(": also kills running commands, like a second Ctrl-C"), page);

@@ -1,12 +1,12 @@
 package dev.upg.run.builtin;
 
+import dev.upg.language.source.Lines;
 import dev.upg.language.value.Value;
 import dev.upg.language.value.Version;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
-import dev.upg.run.history.Remarks;
-import dev.upg.run.history.WayBack;
+import dev.upg.run.journal.Moment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -41,12 +41,13 @@ final class CoreNatives {
     natives.put("map.values", call -> new Value.Items(entries(call).values().stream().toList()));
     natives.put("map.size", call -> new Value.Int(entries(call).size()));
     natives.put("report.version", CoreNatives::reportVersion);
-    natives.put("report.rollback_with",
-        call -> call.noteOnce(WayBack.parameterNote(call.node(0).name(), call.text(1)), call.text(2)));
-    natives.put("report.no_rollback", call -> call.noteOnce(WayBack.obstacleNote(call.node(0).name()), call.text(1)));
-    natives.put("report.remark", call -> call.noteOnce(Remarks.remarkNote(line(call, 0), line(call, 1)), ""));
+    natives.put("report.rollback_with", call -> call.recordOnce(
+        new Moment.RollbackParameter(call.now(), call.node(0).name(), call.text(1), call.maskedText(2).strip())));
+    natives.put("report.no_rollback", call -> call
+        .recordOnce(new Moment.NoRollback(call.now(), call.node(0).name(), Lines.oneLine(call.maskedText(1)))));
+    natives.put("report.remark", call -> call.recordOnce(new Moment.Remark(call.now(), line(call, 0), line(call, 1))));
     natives.put("report.longest",
-        call -> call.noteOnce(Remarks.longestNote(line(call, 0), line(call, 1), call.duration(2)), ""));
+        call -> call.recordOnce(new Moment.Measured(call.now(), line(call, 0), line(call, 1), call.duration(2))));
     natives.put("report.revision", CoreNatives::reportVersion);
     natives.put("alertmanager._block_has_completed", call -> Value.bool(call.blockHasCompleted()));
     natives.put("openmldb._block_has_completed", call -> Value.bool(call.blockHasCompleted()));

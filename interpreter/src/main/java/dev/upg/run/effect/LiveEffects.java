@@ -8,9 +8,9 @@ import dev.upg.language.source.Span;
 import dev.upg.language.tree.OnResume;
 import dev.upg.language.value.Value;
 import dev.upg.run.event.RunEvent;
-import dev.upg.run.history.WayBack;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,7 +91,7 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     var attempt = new Attempt(run.ledger(), key, node.name(), run.hosts().address(node), isCommand, check, job -> {
       var meaning = site.meaning(at, effect::programs);
       if (meaning.kind() != ChangeMeaning.Kind.FINALIZES && site.finalizes(at)) {
-        run.ledger().notes().put(WayBack.FINALIZING, "begun", run.ledger());
+        run.ledger().notes().once(new Moment.Finalizing(run.clock().now()), run.ledger());
       }
       writeIntent(now -> new Entry.Intent(now, key, Optional.of(node.name()), request.what(),
           at.file().name() + ":" + at.line(),

@@ -14,6 +14,7 @@ import dev.upg.run.effect.Failure;
 import dev.upg.run.eval.Frame.Turn;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.state.Notes;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,15 +52,16 @@ public record DownNodes(Frame frame) {
   /** The nodes that these entries, of a run's rollbacks in their order, have changed without finding them up. */
   public static List<String> unchecked(List<Entry> entries) {
     var nodes = new LinkedHashSet<String>();
-    entries.stream().flatMap(entry -> Notes.of(entry).stream()).filter(note -> note.getKey().startsWith(HEALTH))
-        .forEach(note -> {
-          var node = note.getKey().substring(HEALTH.length());
-          if (note.getValue().equals(Health.UP.name())) {
-            nodes.remove(node);
-          } else {
-            nodes.add(node);
-          }
-        });
+    for (var entry : entries) {
+      if (entry instanceof Moment.Noted note && note.key().startsWith(HEALTH)) {
+        var node = note.key().substring(HEALTH.length());
+        if (note.value().equals(Health.UP.name())) {
+          nodes.remove(node);
+        } else {
+          nodes.add(node);
+        }
+      }
+    }
     return List.copyOf(nodes);
   }
 

@@ -3,6 +3,7 @@ package dev.upg.run.eval;
 import dev.upg.run.bind.Acceptances;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.history.Caveats;
+import dev.upg.run.journal.Moment;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -20,12 +21,10 @@ final class Findings {
   /** Records an accepted finding, once. */
   static void accept(String code, Optional<String> node, String text, String reason, Frame frame) {
     UnaryOperator<String> line = any -> frame.reporter().hideSecrets(any).replaceAll("\\s+", " ");
-    var finding = new RunEvent.Accepted(frame.clock().now(), line.apply(code), node, line.apply(text),
+    var finding = new Moment.Accepted(frame.clock().now(), line.apply(code), node, line.apply(text),
         line.apply(reason));
-    var notes = frame.ledger().notes();
-    if (notes.get(Caveats.note(finding)).isEmpty()) {
-      notes.put(Caveats.note(finding), finding.reason(), frame.ledger());
-      frame.reporter().report(now -> finding);
+    if (frame.ledger().notes().once(finding, frame.ledger())) {
+      frame.reporter().report(now -> Caveats.accepted(finding));
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Site;
+import dev.upg.run.journal.Moment;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -23,6 +24,11 @@ public interface Interpreter {
 
   /** Stores a note of the library. Only a run does. */
   default void note(String key, String value) {}
+
+  /** Records the moment unless there is one about its subject. */
+  default void recordOnce(Moment.Once moment) {
+    // Only a run has a journal.
+  }
 
   /** The first value that the run, or the plan, has given for this key. */
   default String first(String key, String value) {

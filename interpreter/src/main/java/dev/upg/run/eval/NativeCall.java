@@ -1,6 +1,5 @@
 package dev.upg.run.eval;
 
-import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.OnResume;
 import dev.upg.language.value.Value;
@@ -9,6 +8,7 @@ import dev.upg.run.effect.NativeEffect;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.effect.RemoteRequest;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import dev.upg.run.state.Notes;
 import java.nio.file.Path;
@@ -125,9 +125,14 @@ public final class NativeCall {
     frame.context().interpreter().note(frame.reporter().hideSecrets(key), value);
   }
 
-  /** Stores one line, with secrets masked, unless the key has a value. */
-  public Value noteOnce(String key, String text) {
-    first(key, Lines.oneLine(frame.reporter().hideSecrets(text)));
+  /** A text argument with its secrets masked. */
+  public String maskedText(int index) {
+    return frame.reporter().hideSecrets(text(index));
+  }
+
+  /** Records the moment unless the run has one about its subject. Its texts must be masked. */
+  public Value recordOnce(Moment.Once moment) {
+    frame.context().interpreter().recordOnce(moment);
     return Value.NOTHING;
   }
 

@@ -30,6 +30,7 @@ import dev.upg.run.eval.Watch;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Position;
@@ -131,6 +132,11 @@ final class Executor implements Interpreter {
   @Override
   public void note(String key, String value) {
     ledger.notes().put(key, value, ledger);
+  }
+
+  @Override
+  public void recordOnce(Moment.Once moment) {
+    ledger.notes().once(moment, ledger);
   }
 
   @Override

@@ -11,7 +11,8 @@ import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.Entry.Moment.Kind;
+import dev.upg.run.journal.Moment;
+import dev.upg.run.journal.Moment.Health.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,7 @@ final class FinalHealthCheck {
   }
 
   private void record(Answer health) {
-    run.ledger().write(now -> new Entry.Moment(now, health.what, run.reporter().hideSecrets(health.text)));
+    run.ledger().write(now -> new Moment.Health(now, health.what, run.reporter().hideSecrets(health.text)));
   }
 
   /**
@@ -91,7 +92,7 @@ final class FinalHealthCheck {
         .forEach(server -> ledger.write(now -> new Entry.VersionSeen(now, server.getKey(), Optional.empty(),
             Optional.of(reporter.hideSecrets(server.getValue())))));
     if (answer.what == Kind.HEALTHY && !versions.containsValue("")) {
-      ledger.write(now -> new Entry.Moment(now, Kind.ALL_UP, ""));
+      ledger.write(now -> new Moment.AllUp(now));
     }
     record(answer);
     var passes = Optional.of(answer.what == Kind.HEALTHY).filter(any -> answer.what != Kind.HEALTH_UNKNOWN);

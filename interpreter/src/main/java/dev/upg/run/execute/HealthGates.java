@@ -13,7 +13,7 @@ import dev.upg.run.eval.ClosingChecks;
 import dev.upg.run.eval.DownNodes;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LookingParts;
-import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import java.time.Instant;
 import java.util.Comparator;
@@ -164,7 +164,7 @@ final class HealthGates {
         .filter(node -> frame.node().equals(Optional.of(node))
             ? isOfItem || checked.contains(node)
             : checked.contains(node) && ofThisWork.contains(node))
-        .forEach(node -> run.ledger().write(now -> new Entry.Moment(now, Entry.Moment.Kind.UP, node)));
+        .forEach(node -> run.ledger().write(now -> new Moment.Up(now, node)));
   }
 
   private static boolean isNodeGate(CheckedFunction function) {

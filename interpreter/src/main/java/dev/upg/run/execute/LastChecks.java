@@ -11,7 +11,7 @@ import dev.upg.run.effect.RunServices;
 import dev.upg.run.eval.Calls;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Interlocks;
-import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import java.time.Duration;
@@ -120,8 +120,8 @@ final class LastChecks {
     }
 
     synchronized void passed(Instant start) {
-      var nodes = String.join("\n", call.singledOut().stream().sorted().toList());
-      run.ledger().write(now -> new Entry.Moment(now, Entry.Moment.Kind.LAST_CHECK, nodes));
+      var nodes = call.singledOut().stream().sorted().toList();
+      run.ledger().write(now -> new Moment.LastCheck(now, nodes));
       began = start;
       ended = run.clock().now();
       prompts = questions.prompts();

@@ -3,7 +3,7 @@ package dev.upg.run.execute;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.event.RunEvent;
-import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import java.time.Duration;
 
 /** A person's wish that no node is begun for a while. Thread-safe. */
@@ -39,7 +39,7 @@ final class Pause {
     while (isWanted) {
       run.stopping().sleep(SLICE, frame);
     }
-    run.ledger().write(now -> new Entry.Moment(now, Entry.Moment.Kind.WENT_ON, node));
+    run.ledger().write(now -> new Moment.PauseEnded(now, node));
     run.reporter().report(now -> new RunEvent.WentOn(now, node, Duration.between(start, now)));
   }
 }

@@ -6,8 +6,8 @@ import dev.upg.run.effect.Stopping;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.history.OpenScope;
-import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.GivenAnswer;
+import dev.upg.run.journal.Moment;
+import dev.upg.run.journal.Moment.GivenAnswer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,7 +69,7 @@ final class Questions {
   }
 
   private void record(String question, Optional<String> node, boolean yes, boolean beforehand) {
-    run.ledger().write(now -> new GivenAnswer(now, yes, operator.name(), beforehand, question).moment());
+    run.ledger().write(now -> new GivenAnswer(now, yes, operator.name(), beforehand, question));
     reporter.report(now -> new RunEvent.Answered(now, node, question, yes, operator.name(), beforehand));
   }
 
@@ -146,13 +146,13 @@ final class Questions {
   /** The journal says for what the run waits. */
   <T, X extends Exception> T waiting(String question, Stopping.Waiting<T, X> person) throws X, InterruptedException {
     var shown = reporter.hideSecrets(question);
-    run.ledger().write(now -> new Entry.Moment(now, Entry.Moment.Kind.QUESTION, shown));
+    run.ledger().write(now -> new Moment.PromptOpened(now, shown));
     try {
       return person.answer();
     } finally {
       prompts.incrementAndGet();
       run.recent().discard();
-      run.ledger().write(now -> new Entry.Moment(now, Entry.Moment.Kind.ANSWER, shown));
+      run.ledger().write(now -> new Moment.PromptClosed(now, shown));
     }
   }
 

@@ -27,6 +27,7 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.history.NodeState;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.RunKey;
@@ -216,7 +217,7 @@ public final class Run implements Stoppable {
     } catch (InterruptedException e) {
       throw new Stopped();
     }
-    ledger.keep(now -> new Entry.Moment(now, Entry.Moment.Kind.CLOSED, ""));
+    ledger.keep(now -> new Moment.Closed(now));
   }
 
   private static boolean isOfRestoring(RunEvent event) {
@@ -412,7 +413,7 @@ public final class Run implements Stoppable {
     }
     reporter.report(now -> new RunEvent.StopAsked(now, by));
     run.stopping().askToStop();
-    ledger.write(now -> new Entry.Moment(now, Entry.Moment.Kind.STOPPING, by));
+    ledger.write(now -> new Moment.Stopping(now, by));
   }
 
   /** Whether no node is begun from now on; what is being done goes on. From any thread. */

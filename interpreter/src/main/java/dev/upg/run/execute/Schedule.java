@@ -5,9 +5,11 @@ import dev.upg.run.clock.DailyWindow;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.history.RunState;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.state.Ledger;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +20,10 @@ import java.util.stream.Stream;
 
 /** A run's maintenance window, and how long its nodes take. Both outlast a resume. Thread-safe. */
 public final class Schedule {
-  /** The names of the options, of their facts, and of the moments that override those. */
+  /** The names of the options, and of their facts. */
   public static final String WINDOW = "window";
   public static final String NODE_TIME = "node-time";
   public static final List<String> OPTIONS = List.of(WINDOW, NODE_TIME);
-  private static final String TOOK = "took";
 
   private final Map<String, String> given;
   /** By the source text of a loop's list, which an edit elsewhere doesn't change. */
@@ -33,32 +34,33 @@ public final class Schedule {
   /** Reads the entries of earlier processes, then the facts of this one. */
   public Schedule(List<Entry> earlier, Map<String, String> given) {
     this.given = given;
-    for (var entry : earlier) {
-      if (entry instanceof Entry.Opened opened) {
-        opened.facts().forEach(this::read);
-      } else if (entry instanceof Entry.Moment moment) {
-        read(moment.what().word(), moment.text());
-      }
-    }
-    given.forEach(this::read);
+    earlier.forEach(this::read);
+    options(given, Instant.EPOCH).forEach(this::read);
   }
 
   public static Schedule none() {
     return new Schedule(List.of(), Map.of());
   }
 
-  private void read(String name, String text) {
-    switch (name) {
-      case WINDOW -> window = text.equals("none") ? Optional.empty() : Optional.of(DailyWindow.parse(text));
-      case NODE_TIME -> {
-        nodeTime = Quantities.duration(text);
+  private static List<Moment> options(Map<String, String> facts, Instant at) {
+    var options = new ArrayList<Moment>();
+    Optional.ofNullable(facts.get(WINDOW)).ifPresent(hours -> options.add(new Moment.Window(at, hours)));
+    Optional.ofNullable(facts.get(NODE_TIME)).flatMap(Quantities::duration)
+        .ifPresent(time -> options.add(new Moment.NodeTime(at, time)));
+    return options;
+  }
+
+  private void read(Entry entry) {
+    switch (entry) {
+      case Entry.Opened opened -> options(opened.facts(), opened.at()).forEach(this::read);
+      case Moment.Window option ->
+        window = option.hours().equals("none") ? Optional.empty() : Optional.of(DailyWindow.parse(option.hours()));
+      case Moment.NodeTime option -> {
+        nodeTime = Optional.of(option.time());
         // Otherwise one node that took longer than the window would block the run for good.
         slowest.clear();
       }
-      case TOOK -> {
-        var parts = text.split(" ", 2);
-        slowest.merge(parts[1], Duration.parse(parts[0]), BinaryOperator.maxBy(Comparator.naturalOrder()));
-      }
+      case Moment.Took item -> slowest.merge(item.list(), item.time(), BinaryOperator.maxBy(Comparator.naturalOrder()));
       default -> {
       }
     }
@@ -96,16 +98,13 @@ public final class Schedule {
 
   /** Records this process's options for later ones. */
   void save(Ledger ledger) {
-    given.forEach((name, text) -> {
-      if (OPTIONS.contains(name)) {
-        ledger.keep(now -> new Entry.Moment(now, Entry.Moment.Kind.of(name), text));
-      }
-    });
+    ledger.keep(options(given, ledger.time()));
   }
 
   void measured(String list, Duration took, Ledger ledger) {
-    read(TOOK, took + " " + list);
-    ledger.write(now -> new Entry.Moment(now, Entry.Moment.Kind.TOOK, took + " " + list));
+    var item = new Moment.Took(ledger.time(), list, took);
+    read(item);
+    ledger.write(now -> item);
   }
 
   /** The time of the list's slowest item, or else of any list's, but at least {@code --node-time}. Zero if nothing is known. */

@@ -4,18 +4,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** Where even a successful run falls short of its playbook: nodes given up, findings accepted, commands edited since, and its own remarks. */
 public final class Caveats {
-  static final String ACCEPTED = "accepted\t";
-
   private final Map<String, List<String>> rows = new LinkedHashMap<>();
 
   public static Caveats of(RunRecord run) {
@@ -28,15 +26,8 @@ public final class Caveats {
     return caveats;
   }
 
-  /** The key of the note whose value is the reason. */
-  public static String note(RunEvent.Accepted finding) {
-    return ACCEPTED + finding.code() + "\t" + finding.node().orElse("") + "\t" + finding.text();
-  }
-
-  static RunEvent.Accepted accepted(Entry.Moment note) {
-    var parts = note.text().split("[\t\n]", 5);
-    return new RunEvent.Accepted(note.at(), parts[1], Optional.of(parts[2]).filter(node -> !node.isEmpty()), parts[3],
-        parts[4]);
+  public static RunEvent.Accepted accepted(Moment.Accepted finding) {
+    return new RunEvent.Accepted(finding.at(), finding.code(), finding.node(), finding.text(), finding.reason());
   }
 
   /** One event for each statement. */

@@ -6,6 +6,7 @@ import dev.upg.run.history.PlaceState.Leaving;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Entry.Gate.Verdict;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.Step.Part;
@@ -98,12 +99,9 @@ final class Fold {
       case Entry.Forgotten job -> jobs.remove(job.job());
       case Entry.FileRead file -> files.put(file.file(), file.sha256());
       case Entry.GivenUp node -> givenUp.put(node.node(), node);
-      case Entry.Moment moment when moment.what() == Entry.Moment.Kind.MACHINE ->
-        machines.put(Machine.of(moment).node(), Machine.of(moment));
-      case Entry.Moment moment when moment.what() == Entry.Moment.Kind.NOTED
-          && moment.text().startsWith(Caveats.ACCEPTED) ->
-        accepted.add(Caveats.accepted(moment));
-      case Entry.Moment moment when moment.what() == Entry.Moment.Kind.ALL_UP -> outages.clear();
+      case Moment.MachineSeen seen -> machines.put(seen.node(), Machine.of(seen));
+      case Moment.Accepted finding -> accepted.add(Caveats.accepted(finding));
+      case Moment.AllUp all -> outages.clear();
       case Entry.Began process -> scopes.forEach(scope -> scope.failure = "");
       case Entry.Ended end when end.outcome().equals("succeeded") || end.outcome().equals("aborted") ->
         remaining.clear();

@@ -3,7 +3,7 @@ package dev.upg.run.history;
 import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.run.event.ClusterStatus.State;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.Entry.Moment.Kind;
+import dev.upg.run.journal.Moment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,12 +33,10 @@ final class FormerStates {
         var former = of(seen.node());
         seen.before().ifPresent(version -> former.putIfAbsent(WayBack.VERSION, version));
       }
-      case Entry.Moment moment when moment.what() == Kind.NOTED && moment.text().startsWith(WayBack.NOTE) ->
-        noted(moment.text().split("[\t\n]", 4));
-      case Entry.Moment moment when moment.what() == Kind.NOTED
-          && moment.text().startsWith(WayBack.FINALIZING + "\n") ->
-        isFinalizing = true;
-      case Entry.Moment moment when moment.what() == Kind.CLOSED -> inherited.clear();
+      case Moment.RollbackParameter parameter -> of(parameter.node()).put(parameter.name(), parameter.value());
+      case Moment.NoRollback obstacle -> obstacles.put(obstacle.node(), obstacle.reason());
+      case Moment.Finalizing begun -> isFinalizing = true;
+      case Moment.Closed closed -> inherited.clear();
       default -> {
       }
     }
@@ -46,15 +44,6 @@ final class FormerStates {
 
   private Map<String, String> of(String node) {
     return parameters.computeIfAbsent(node, any -> new TreeMap<>());
-  }
-
-  /** The prefix, the node, the parameter and the value. */
-  private void noted(String... parts) {
-    if (parts[2].isEmpty()) {
-      obstacles.put(parts[1], parts[3]);
-    } else {
-      of(parts[1]).put(parts[2], parts[3]);
-    }
   }
 
   Optional<WayBack> wayBack(List<NodeState> nodes, List<ChangeAttempt> attempts) {

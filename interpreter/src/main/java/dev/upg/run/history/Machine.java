@@ -1,6 +1,7 @@
 package dev.upg.run.history;
 
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,13 +12,12 @@ import java.util.stream.Stream;
  * @param address as the inventory gives it
  */
 public record Machine(String node, String address, String hostKey, String machineId) {
-  static Machine of(Entry.Moment moment) {
-    var parts = moment.text().split("\n", -1);
-    return new Machine(parts[0], parts[1], parts[2], parts[3]);
+  static Machine of(Moment.MachineSeen seen) {
+    return new Machine(seen.node(), seen.address(), seen.hostKey(), seen.machineId());
   }
 
   public Entry moment(Instant now) {
-    return new Entry.Moment(now, Entry.Moment.Kind.MACHINE, String.join("\n", node, address, hostKey, machineId));
+    return new Moment.MachineSeen(now, node, address, hostKey, machineId);
   }
 
   public String replacedBy(Machine now) {

@@ -5,6 +5,7 @@ import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.State;
 import dev.upg.run.history.Outages.Cause;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -80,13 +81,12 @@ final class Nodes {
         work(seen.node()).version = seen.after().or(seen::before);
         work(seen.node()).versionIndex = index;
       }
-      case Entry.Moment moment when moment.what() == Entry.Moment.Kind.UP -> {
-        work(moment.text()).isChanged |= outages.has(Cause.MARKED, moment.text());
-        outages.end(Cause.MARKED, moment.text());
-        outages.end(Cause.STOPPED, moment.text());
+      case Moment.Up up -> {
+        work(up.node()).isChanged |= outages.has(Cause.MARKED, up.node());
+        outages.end(Cause.MARKED, up.node());
+        outages.end(Cause.STOPPED, up.node());
       }
-      case Entry.Moment moment when moment.what() == Entry.Moment.Kind.EXCLUDED ->
-        moment.text().lines().forEach(name -> work(name).isExcluded = true);
+      case Moment.Excluded excluded -> excluded.nodes().forEach(name -> work(name).isExcluded = true);
       default -> {
       }
     }

@@ -2,8 +2,8 @@ package dev.upg.run.history;
 
 import dev.upg.run.event.ClusterStatus.Health;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.Entry.Moment.Kind;
-import dev.upg.run.journal.GivenAnswer;
+import dev.upg.run.journal.Moment;
+import dev.upg.run.journal.Moment.GivenAnswer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,21 +33,11 @@ final class Processes {
       }
       case Entry.Ended end -> ended = Optional.of(end);
       case Entry.Skipped skip -> skipped.add(skip);
-      case Entry.Moment moment -> moment(moment);
-      default -> {
-      }
-    }
-  }
-
-  private void moment(Entry.Moment moment) {
-    switch (moment.what()) {
-      case QUESTION -> questions.add(moment.text());
-      case ANSWER -> questions.remove(moment.text());
-      case ANSWERED -> GivenAnswer.of(moment).ifPresent(answers::add);
-      case STOPPING -> isStopping = true;
-      case HEALTHY, UNHEALTHY, HEALTH_UNKNOWN -> health = Optional.of(new Health(moment.at(),
-          Optional.of(moment.what()).filter(kind -> kind != Kind.HEALTH_UNKNOWN).map(Kind.HEALTHY::equals),
-          moment.text()));
+      case Moment.PromptOpened prompt -> questions.add(prompt.question());
+      case Moment.PromptClosed prompt -> questions.remove(prompt.question());
+      case GivenAnswer answer -> answers.add(answer);
+      case Moment.Stopping stop -> isStopping = true;
+      case Moment.Health check -> health = Optional.of(new Health(check.at(), check.passes(), check.text()));
       default -> {
       }
     }

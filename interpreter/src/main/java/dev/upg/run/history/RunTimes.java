@@ -1,6 +1,7 @@
 package dev.upg.run.history;
 
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ public final class RunTimes {
   /** Up to 0.2.0, a pause has no entry. It comes right before a node starts. */
   private static boolean endsIdleTime(Entry entry) {
     return entry instanceof Entry.Began || entry instanceof Entry.Revised
-        || (entry instanceof Entry.Moment moment && moment.what() == Entry.Moment.Kind.WENT_ON)
+        || entry instanceof Moment.PauseEnded
         || (entry instanceof Entry.Node node && node.state() == Entry.Node.State.STARTED);
   }
 
@@ -79,11 +80,11 @@ public final class RunTimes {
         questions = 0;
         List.copyOf(open.keySet()).forEach(node -> end(node, false));
       }
-      case Entry.Moment moment when moment.what() == Entry.Moment.Kind.QUESTION -> {
+      case Moment.PromptOpened prompt -> {
         questions++;
         open.values().forEach(turn -> turn.isUnusual |= turn.hasFailed);
       }
-      case Entry.Moment moment when moment.what() == Entry.Moment.Kind.ANSWER -> questions--;
+      case Moment.PromptClosed prompt -> questions--;
       case Entry.Skipped skipped -> open.values().forEach(turn -> turn.isUnusual = true);
       case Entry.Node node -> turn(node);
       case Entry.Intent change -> changed(change);

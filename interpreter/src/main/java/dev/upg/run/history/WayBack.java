@@ -1,6 +1,7 @@
 package dev.upg.run.history;
 
 import dev.upg.language.diagnostic.Names;
+import dev.upg.language.source.Lines;
 import dev.upg.run.event.ClusterStatus.Command;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,19 +31,6 @@ public record WayBack(String playbook, Map<String, Map<String, String>> nodes, O
   public static final String INHERITED = "inherited ";
   /** The parameter that gets a node's former version. */
   public static final String VERSION = "version";
-  /** The key of the note that a change which means something else, such as a restart, is part of finalizing. */
-  public static final String FINALIZING = "finalizing";
-  static final String NOTE = "rollback\t";
-
-  /** The key of the note with a parameter for a node's rollback. */
-  public static String parameterNote(String node, String parameter) {
-    return NOTE + node + "\t" + parameter;
-  }
-
-  /** The key of the note that says why a node can't return. */
-  public static String obstacleNote(String node) {
-    return parameterNote(node, "");
-  }
 
   /** The selected nodes by their parameters, with these replaced. One run returns the nodes of one entry. */
   private Map<Map<String, String>, List<String>> batches(Predicate<String> isSelected, Map<String, String> given) {
@@ -80,7 +68,7 @@ public record WayBack(String playbook, Map<String, Map<String, String>> nodes, O
   }
 
   public static String text(List<String> nodes, Map<String, String> parameters) {
-    return Names.of(nodes) + " to " + parameters.getOrDefault(VERSION, "the state before the run");
+    return Names.of(nodes) + " to " + Lines.squeezed(parameters.getOrDefault(VERSION, "the state before the run"));
   }
 
   /** The line of a summary that offers it, or says why not. */

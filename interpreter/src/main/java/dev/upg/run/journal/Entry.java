@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -258,45 +257,8 @@ public sealed interface Entry {
     public enum State { STARTED, DONE, FAILED }
   }
 
-  /** A fact that belongs to no place of the program. */
-  record Moment(Instant at, Kind what, String text) implements Entry {
-    public enum Kind {
-      /** The run waits for the answer to a question, or no longer does. */
-      QUESTION, ANSWER,
-      /** A {@link GivenAnswer}. */
-      ANSWERED,
-      /** A pause that the operator wanted has ended. */
-      WENT_ON,
-      /** Who has asked the run to stop. */
-      STOPPING,
-      /** A node has passed a check after a disruptive change. */
-      UP,
-      /** The check of an interlock has just passed, for the nodes that it was given, one per line. */
-      LAST_CHECK,
-      /** The nodes that a {@code where} has left out, one per line. */
-      EXCLUDED,
-      /** The result of the health check after a failure. */
-      HEALTHY, UNHEALTHY, HEALTH_UNKNOWN,
-      /** A node, and the machine that got its changes. */
-      MACHINE,
-      /** At the end, the cluster was healthy and every server responded. */
-      ALL_UP,
-      /** A rollback has closed the run that it undoes. */
-      CLOSED,
-      /** What the library remembers of a server. */
-      NOTED,
-      /** The options of a maintenance window, and the time that a node took. */
-      WINDOW, NODE_TIME, TOOK;
-
-      public String word() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
-      }
-
-      public static Kind of(String word) {
-        return valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_'));
-      }
-    }
-  }
+  /** Lets {@link Moment} have a file of its own, without a list of all entries here. */
+  sealed interface Unplaced extends Entry permits Moment {}
 
   /** A node's version, before or after. */
   record VersionSeen(Instant at, String node, Optional<String> before, Optional<String> after) implements Entry {}

@@ -13,21 +13,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Entries as JSON: {@code entry} is the record's name, the other fields are its components; empty ones are left out. */
+/**
+ * Entries as JSON: {@code entry} is the record's name, the other fields are its components; empty ones are left out. A {@link Moment} is the field
+ * {@code typed} of its {@link OlderMoment}.
+ */
 final class EntryCodec {
   /** What can be written must be readable, however long it is. */
   static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
       .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build()).build())
       .enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
   private static final String KIND = "entry";
+  private static final String MOMENT = "moment";
+  private static final String TYPED = "typed";
   private static final Map<String, Class<? extends Entry>> KINDS = RecordCodec.kinds(Entry.class);
   private static final RecordCodec CODEC = new RecordCodec(false,
       List.of(new RecordCodec.Form<>(Answer.class, ValueCodec::write, ValueCodec::readAnswer), new RecordCodec.Form<>(
           Place.class, place -> TextNode.valueOf(place.toString()), json -> Place.parse(json.asText())),
           new RecordCodec.Form<>(Reason.class, why -> TextNode.valueOf(why.word()), json -> Reason.of(json.asText())
               .orElseThrow(() -> new IllegalArgumentException("unknown reason " + json))),
-          new RecordCodec.Form<>(Entry.Moment.Kind.class, kind -> TextNode.valueOf(kind.word()),
-              json -> Entry.Moment.Kind.of(json.asText())),
           new RecordCodec.Form<>(Entry.class, EntryCodec::json, EntryCodec::entry)));
 
   private EntryCodec() {}
@@ -47,10 +50,18 @@ final class EntryCodec {
   }
 
   private static JsonNode json(Entry entry) {
-    return CODEC.write(KIND, entry);
+    var json = CODEC.write(KIND, entry);
+    if (entry instanceof Moment moment) {
+      return CODEC.addFields(MAPPER.createObjectNode().put(KIND, MOMENT), OlderMoment.of(moment)).set(TYPED, json);
+    }
+    return json;
   }
 
   private static Entry entry(JsonNode json) {
+    if (json.path(KIND).asText().equals(MOMENT)) {
+      var typed = json.path(TYPED);
+      return KINDS.containsKey(typed.path(KIND).asText()) ? entry(typed) : CODEC.read(json, OlderMoment.class).typed();
+    }
     var kind = KINDS.get(json.path(KIND).asText());
     if (kind == null) {
       throw new IllegalArgumentException("unknown entry type `" + json.path(KIND).asText() + "`");

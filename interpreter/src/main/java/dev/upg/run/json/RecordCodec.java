@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes a record as a JSON object with a field for each component, and reads it back. An empty {@code Optional} is left out, an
@@ -44,8 +45,13 @@ public record RecordCodec(boolean lowerCaseEnums, List<Form<?>> forms) {
 
   /** The records of a sealed interface by their names in JSON. */
   public static <T> Map<String, Class<? extends T>> kinds(Class<T> sealed) {
-    return Arrays.stream(sealed.getPermittedSubclasses())
-        .collect(Collectors.toMap(RecordCodec::name, kind -> kind.asSubclass(sealed)));
+    return records(sealed).collect(Collectors.toMap(RecordCodec::name, kind -> kind.asSubclass(sealed)));
+  }
+
+  private static Stream<Class<?>> records(Class<?> type) {
+    return type.isSealed()
+        ? Arrays.stream(type.getPermittedSubclasses()).flatMap(RecordCodec::records)
+        : Stream.of(type);
   }
 
   /** {@code node-started} for {@code NodeStarted}. */

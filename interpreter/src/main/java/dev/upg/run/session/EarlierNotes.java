@@ -2,9 +2,9 @@ package dev.upg.run.session;
 
 import dev.upg.run.bind.Bound;
 import dev.upg.run.eval.Discovery;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
-import dev.upg.run.state.Notes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,8 +64,11 @@ public final class EarlierNotes implements Function<String, Stream<Discovery.Ear
     try {
       var contents = run.contents();
       var notes = new ArrayList<Discovery.Earlier>();
-      contents.entries().forEach(entry -> Notes.of(entry)
-          .ifPresent(note -> notes.addFirst(new Discovery.Earlier(run.name(), note.getKey(), note.getValue()))));
+      for (var entry : contents.entries()) {
+        if (entry instanceof Moment.Noted note) {
+          notes.addFirst(new Discovery.Earlier(run.name(), note.key(), note.value()));
+        }
+      }
       return new Run(contents.identity(), notes);
     } catch (IOException unreadable) {
       return new Run(Map.of(), List.of());

@@ -5,9 +5,8 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.eval.NativeFunction;
-import dev.upg.run.journal.GivenAnswer;
+import dev.upg.run.journal.Moment.GivenAnswer;
 import dev.upg.run.worstcase.WorstCase;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -7,6 +7,7 @@ import dev.upg.run.history.History;
 import dev.upg.run.history.RunState;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.Step;
@@ -78,7 +79,7 @@ public final class Ledger {
     }
   }
 
-  Instant time() {
+  public Instant time() {
     return clock.now();
   }
 
@@ -118,7 +119,7 @@ public final class Ledger {
   /** Records the nodes that a {@code where} has left out. */
   public void excluded(List<String> nodes) {
     if (!nodes.isEmpty()) {
-      write(now -> new Entry.Moment(now, Entry.Moment.Kind.EXCLUDED, String.join("\n", nodes)));
+      write(now -> new Moment.Excluded(now, List.copyOf(nodes)));
     }
   }
 

@@ -1,18 +1,28 @@
 package dev.upg.run.state;
 
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** What the library remembers of a server beyond one call, such as its process. It outlasts a resume. Thread-safe. */
 public final class Notes {
 
   private final Map<String, Note> notes = new ConcurrentHashMap<>();
+  private final Set<Subject> recorded = ConcurrentHashMap.newKeySet();
   private volatile Optional<Notes> leader = Optional.empty();
 
   /** A value, and whether an earlier process of the run wrote it. */
   public record Note(String value, boolean isInherited) {}
+
+  private record Subject(Class<?> kind, List<Object> parts) {
+    static Subject of(Moment.Once moment) {
+      return new Subject(moment.getClass(), moment.subject());
+    }
+  }
 
   /** From now on, these notes can be read here too. They are never written to. */
   void follow(Notes others) {
@@ -21,27 +31,33 @@ public final class Notes {
 
   /** Reads an entry of an earlier process. */
   void inherit(Entry entry) {
-    of(entry).ifPresent(note -> notes.put(note.getKey(), new Note(note.getValue(), true)));
-  }
-
-  /** The key and the value of an entry that is a note. */
-  public static Optional<Map.Entry<String, String>> of(Entry entry) {
-    if (!(entry instanceof Entry.Moment moment && moment.what() == Entry.Moment.Kind.NOTED)) {
-      return Optional.empty();
+    if (entry instanceof Moment.Noted note) {
+      notes.put(note.key(), new Note(note.value(), true));
+    } else if (entry instanceof Moment.Once moment) {
+      recorded.add(Subject.of(moment));
     }
-    int end = moment.text().lastIndexOf('\n');
-    return Optional.of(Map.entry(moment.text().substring(0, Math.max(0, end)), moment.text().substring(end + 1)));
   }
 
-  /**
-   * A resume passes completed statements again, so a value that is already there stays as it is.
-   *
-   * @param value one line
-   */
+  /** Records the moment unless the run has one about its subject, and returns whether it did. */
+  public synchronized boolean once(Moment.Once moment, Ledger ledger) {
+    var subject = Subject.of(moment);
+    if (has(subject)) {
+      return false;
+    }
+    recorded.add(subject);
+    ledger.write(now -> moment);
+    return true;
+  }
+
+  private boolean has(Subject subject) {
+    return recorded.contains(subject) || leader.filter(others -> others.has(subject)).isPresent();
+  }
+
+  /** A resume passes completed statements again, so a value that is already there stays as it is. */
   public void put(String key, String value, Ledger ledger) {
     if (!get(key).map(Note::value).equals(Optional.of(value))) {
       notes.put(key, new Note(value, false));
-      ledger.write(now -> new Entry.Moment(now, Entry.Moment.Kind.NOTED, key + "\n" + value));
+      ledger.write(now -> new Moment.Noted(now, key, value));
     }
   }
 

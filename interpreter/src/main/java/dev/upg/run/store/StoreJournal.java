@@ -4,6 +4,7 @@ import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.DamagedJournal;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.OpenJournal;
 import dev.upg.run.journal.StoreException;
 import java.io.IOException;
@@ -63,7 +64,7 @@ public final class StoreJournal implements OpenJournal {
 
   @Override
   public void write(Entry entry) {
-    if (entry instanceof Entry.Moment moment && moment.what() == Entry.Moment.Kind.STOPPING) {
+    if (entry instanceof Moment.Stopping) {
       // Whoever sent SIGTERM may send SIGKILL soon, and settings should be restored before that.
       sender.hurry();
     }

@@ -3,7 +3,7 @@ package dev.upg.show.report;
 import dev.upg.run.history.Caveats;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.GivenAnswer;
+import dev.upg.run.journal.Moment.GivenAnswer;
 import dev.upg.show.evidence.Evidence;
 import dev.upg.show.evidence.ProcessFacts;
 import dev.upg.show.view.Words;

@@ -6,7 +6,7 @@ import dev.upg.run.history.Caveats;
 import dev.upg.run.history.Change;
 import dev.upg.run.history.NodeState;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.GivenAnswer;
+import dev.upg.run.journal.Moment.GivenAnswer;
 import dev.upg.run.json.JsonOutput;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.run.session.TakenOver;

@@ -10,6 +10,7 @@ import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.RunFolder;
 import java.nio.file.Path;
@@ -94,7 +95,7 @@ final class RemainingNodesTest {
     finish("1", "a");
     finish("1", "b");
     assertEquals(List.of(DONE, ClusterStatus.State.MAY_BE_DOWN), states());
-    entries.add(new Entry.Moment(AT, Entry.Moment.Kind.UP, "b"));
+    entries.add(new Moment.Up(AT, "b"));
     assertEquals(List.of(DONE, DONE), states());
   }
 

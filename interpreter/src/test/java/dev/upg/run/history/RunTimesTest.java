@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.Entry.Moment.Kind;
 import dev.upg.run.journal.Entry.Node.State;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,13 +25,13 @@ final class RunTimesTest {
   @Test
   void nobodyWorksInAPauseOrAtAQuestion() {
     began();
-    moment(2, Kind.QUESTION);
-    moment(600, Kind.ANSWER);
+    entries.add(new Moment.PromptOpened(after(2), ""));
+    entries.add(new Moment.PromptClosed(after(600), ""));
     start(0, "a");
-    moment(1, Kind.QUESTION);
-    moment(600, Kind.ANSWER);
+    entries.add(new Moment.PromptOpened(after(1), ""));
+    entries.add(new Moment.PromptClosed(after(600), ""));
     end(9, "a");
-    moment(600, Kind.WENT_ON);
+    entries.add(new Moment.PauseEnded(after(600), ""));
     // As 0.2.0 records a pause.
     start(600, "b");
     end(20, "b");
@@ -45,7 +45,7 @@ final class RunTimesTest {
     start(0, "b");
     end(10, "a");
     end(5, "b");
-    moment(3, Kind.ALL_UP);
+    entries.add(new Moment.AllUp(after(3)));
     assertTimes(Map.of("a", 10, "b", 15), 3);
   }
 
@@ -60,8 +60,8 @@ final class RunTimesTest {
     end(1, "killed");
     start(0, "retried");
     entries.add(new Entry.Failed(after(600), LOOP, "timed out"));
-    moment(0, Kind.QUESTION);
-    moment(5, Kind.ANSWER);
+    entries.add(new Moment.PromptOpened(after(0), ""));
+    entries.add(new Moment.PromptClosed(after(5), ""));
     end(10, "retried");
     start(0, "skipped");
     entries.add(new Entry.Skipped(now, LOOP, Optional.empty(), ""));
@@ -96,10 +96,6 @@ final class RunTimesTest {
 
   private void began() {
     entries.add(new Entry.Began(after(86_400), "run", "me", "here", 1));
-  }
-
-  private void moment(int seconds, Kind kind) {
-    entries.add(new Entry.Moment(after(seconds), kind, ""));
   }
 
   private void start(int seconds, String node) {

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
-import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.HeldJournal;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.StoreException;
 import dev.upg.run.store.postgres.FaultyRelay;
@@ -86,7 +86,7 @@ final class StoreJournalTest extends StoreFixture {
     try (var relay = new FaultyRelay(database.server().port());
         var journal = begin(client(ANN, database.url(relay), LONG))) {
       relay.refuse();
-      journal.write(new Entry.Moment(Instant.EPOCH, Entry.Moment.Kind.STOPPING, "SIGTERM"));
+      journal.write(new Moment.Stopping(Instant.EPOCH, "SIGTERM"));
       assertThrows(StoreException.class, () -> journal.keep(done("1")));
       assertEquals(StoreJournal.Saved.NOWHERE, journal.secure());
       journal.fallBackTo(text -> saved.compareAndSet(null, text));

@@ -2,6 +2,7 @@ package dev.upg.tests.endtoend;
 
 import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.journal.Step;
@@ -100,8 +101,8 @@ public final class LastCheckRule {
 
   private void follow(Entry entry) {
     switch (entry) {
-      case Entry.Moment moment when moment.what() == Entry.Moment.Kind.LAST_CHECK -> checked(moment);
-      case Entry.Moment moment when moment.what() == Entry.Moment.Kind.ANSWER -> outdateAll("a prompt");
+      case Moment.LastCheck check -> checked(check);
+      case Moment.PromptClosed prompt -> outdateAll("a prompt");
       case Entry.Began began -> outdateAll("a " + began.how());
       case Entry.Node node when node.state() == Entry.Node.State.DONE && !node.helper() -> turn(node.node()).end();
       case Entry.Intent intent when intent.key().calls().contains(REPAIR) -> turn(subject(intent)).outdate("a repair");
@@ -112,8 +113,8 @@ public final class LastCheckRule {
     }
   }
 
-  private void checked(Entry.Moment check) {
-    for (var node : check.text().lines().toList()) {
+  private void checked(Moment.LastCheck check) {
+    for (var node : check.nodes()) {
       turn(node).checked = check.at();
       turn(node).flaw = "";
     }

@@ -8,6 +8,7 @@ import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.meaning.ChangeMeaning.Kind;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,8 +87,8 @@ final class LastCheckRuleTest {
       var node = parts.length == 1 ? "a" : parts[1];
       switch (event) {
         case "wait" -> now = now.plusSeconds(30);
-        case "check" -> entries.add(new Entry.Moment(now, Entry.Moment.Kind.LAST_CHECK, node));
-        case "prompt" -> entries.add(new Entry.Moment(now, Entry.Moment.Kind.ANSWER, ""));
+        case "check" -> entries.add(new Moment.LastCheck(now, List.of(node)));
+        case "prompt" -> entries.add(new Moment.PromptClosed(now, ""));
         case "resume" -> entries.add(new Entry.Began(now, "resume", "", "", 0));
         case "done" -> entries.add(new Entry.Node(now, node, Entry.Node.State.DONE, false));
         default -> {

@@ -1,0 +1,128 @@
+package dev.upg.run.journal;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** An entry that belongs to no place of the program. Unlike other new entries, a new kind of moment leaves the journal readable for 0.3.0. */
+public sealed interface Moment extends Entry.Unplaced {
+  /** The run waits for the answer to a question. */
+  record PromptOpened(Instant at, String question) implements Moment {}
+
+  /** It no longer waits, whether or not anybody has answered. */
+  record PromptClosed(Instant at, String question) implements Moment {}
+
+  /**
+   * An answer to a question of the playbook.
+   *
+   * @param by who gave it, as {@code user@host}
+   * @param beforehand whether {@code --yes} or {@code --approve} gave it, and nobody was asked
+   */
+  record GivenAnswer(Instant at, boolean yes, String by, boolean beforehand, String question) implements Moment {
+    /** As people read it. */
+    public String text() {
+      return question.strip().replaceAll("\\s+", " ") + " " + (yes ? "yes" : "no") + ", " + by
+          + (beforehand ? " (in advance)" : "");
+    }
+  }
+
+  /** The operator's pause before this node has ended. */
+  record PauseEnded(Instant at, String node) implements Moment {}
+
+  /** The run was asked to stop. */
+  record Stopping(Instant at, String by) implements Moment {}
+
+  /** A node has passed a check after a disruptive change. */
+  record Up(Instant at, String node) implements Moment {}
+
+  /** At the end, the cluster was healthy and every server responded. */
+  record AllUp(Instant at) implements Moment {}
+
+  /** The check of an interlock has just passed for these nodes. */
+  record LastCheck(Instant at, List<String> nodes) implements Moment {}
+
+  /** A {@code where} has left out these nodes. */
+  record Excluded(Instant at, List<String> nodes) implements Moment {}
+
+  /** The result of the final health check. */
+  record Health(Instant at, Kind kind, String text) implements Moment {
+    public enum Kind { HEALTHY, UNHEALTHY, HEALTH_UNKNOWN }
+
+    /** Empty if that is unknown. */
+    public Optional<Boolean> passes() {
+      return kind == Kind.HEALTH_UNKNOWN ? Optional.empty() : Optional.of(kind == Kind.HEALTHY);
+    }
+  }
+
+  /** The machine that gets a node's changes. A part is empty if it isn't known. */
+  record MachineSeen(Instant at, String node, String address, String hostKey, String machineId) implements Moment {}
+
+  /** A rollback has closed the run that it undoes. */
+  record Closed(Instant at) implements Moment {}
+
+  /** A value that outlasts a resume. A later one with the same key replaces it. */
+  record Noted(Instant at, String key, String value) implements Moment {}
+
+  /** The argument of {@code --window}, as typed. */
+  record Window(Instant at, String hours) implements Moment {}
+
+  /** The argument of {@code --node-time}. */
+  record NodeTime(Instant at, Duration time) implements Moment {}
+
+  /** How long an item of a loop took. {@code list} is the source text of the loop's list. */
+  record Took(Instant at, String list, Duration time) implements Moment {}
+
+  /** Of the moments of one kind with an equal subject, a run records only the first. */
+  sealed interface Once extends Moment {
+    List<Object> subject();
+  }
+
+  /** A parameter that returns a node to its former state. */
+  record RollbackParameter(Instant at, String node, String name, String value) implements Once {
+    @Override
+    public List<Object> subject() {
+      return List.of(node, name);
+    }
+  }
+
+  /** A node can't return to its former state. */
+  record NoRollback(Instant at, String node, String reason) implements Once {
+    @Override
+    public List<Object> subject() {
+      return List.of(node);
+    }
+  }
+
+  /** Finalizing begins with a change that means something else, such as a restart. */
+  record Finalizing(Instant at) implements Once {
+    @Override
+    public List<Object> subject() {
+      return List.of();
+    }
+  }
+
+  /** A finding that {@code --accept} has covered. */
+  record Accepted(Instant at, String code, Optional<String> node, String text, String reason) implements Once {
+    @Override
+    public List<Object> subject() {
+      return List.of(code, node, text);
+    }
+  }
+
+  /** A row of the summary, from {@code report.remark}. */
+  record Remark(Instant at, String title, String text) implements Once {
+    @Override
+    public List<Object> subject() {
+      return List.of(title, text);
+    }
+  }
+
+  /** A time from {@code report.longest}. The summary shows the longest for each title. */
+  record Measured(Instant at, String title, String where, Duration took) implements Once {
+    @Override
+    public List<Object> subject() {
+      return List.of(title, where, took);
+    }
+  }
+}
