@@ -222,10 +222,10 @@ public final class CheckedModule {
                 own.mistakes())));
   }
 
-  /** The functions that stand for members with this mark. One that is re-exported from another module doesn't have the mark itself. */
-  public Stream<CheckedFunction> standingFor(Mark.Kind kind) {
+  /** Each member of an interface that this file supplies, with the function that stands for it. */
+  public Stream<Map.Entry<CheckedFunction, CheckedFunction>> suppliedMembers() {
     return implemented().stream().flatMap(binding -> binding.bound.entrySet().stream())
-        .filter(member -> member.getKey().marks().has(kind)).map(member -> member.getValue().function());
+        .map(member -> Map.entry(member.getKey(), member.getValue().function()));
   }
 
   /** This module, and those that it uses, directly or not. */

@@ -11,7 +11,6 @@ import dev.upg.language.library.Library;
 import dev.upg.language.meaning.ChangeMeaning.Kind;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
-import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import java.util.Comparator;
 import java.util.List;
@@ -29,30 +28,22 @@ public final class Changes {
       Map.entry(Mark.Kind.STARTS, Kind.STARTS), Map.entry(Mark.Kind.DESTROYS, Kind.DESTROYS_DATA),
       Map.entry(Mark.Kind.FINALIZES, Kind.FINALIZES), Map.entry(Mark.Kind.DRAINS, Kind.DRAINS));
 
-  private final List<CheckedFunction> marked;
-  private final List<CheckedFunction> finalizing;
+  /** By function, the members of interfaces that it stands for. One of the library, or a re-exported one, lacks their marks. */
+  private final Map<CheckedFunction, List<CheckedFunction>> members;
   /** The files in which only marked functions, and commands that the table knows, take a server down. */
   private final Set<SourceFile> marking;
 
   public Changes(CheckedModule playbook) {
-    marked = playbook.reachableFunctions().filter(function -> of(function).isPresent() || isOfCluster(function))
-        .filter(function -> !isEmptyMember(function))
-        .toList();
-    finalizing = Stream.concat(marked.stream().filter(function -> function.marks().has(Mark.Kind.FINALIZES)),
-        playbook.reachableModules().stream().flatMap(module -> module.standingFor(Mark.Kind.FINALIZES))).toList();
-    marking = marked.stream().filter(function -> function.marks().has(Mark.Kind.DISRUPTS))
+    members = playbook.reachableModules().stream().flatMap(CheckedModule::suppliedMembers)
+        .collect(Collectors.groupingBy(Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
+    marking = playbook.reachableFunctions()
+        .filter(function -> function.marks().has(Mark.Kind.DISRUPTS) && !function.isMember())
         .map(function -> function.declaration().span().file()).collect(Collectors.toSet());
   }
 
-  /** It makes no change, so its marks are only for the functions that stand for it, not for its namesakes. */
-  private static boolean isEmptyMember(CheckedFunction function) {
-    return function.isMember() && function.declaration() instanceof Declaration.Function declared
-        && declared.body().map(body -> body.statements().isEmpty()).orElse(true);
-  }
-
-  /** Whether the change at this place is part of finalizing, whatever else it means. */
-  public boolean finalizes(List<String> calls, Span at) {
-    return finalizing.stream().anyMatch(function -> isAround(function, calls, at));
+  /** Whether a change in these calls is part of finalizing, whatever else it means. */
+  public boolean finalizes(List<CheckedFunction> calls) {
+    return around(calls).anyMatch(function -> function.marks().has(Mark.Kind.FINALIZES));
   }
 
   /** What its marks say that a function does. */
@@ -64,11 +55,11 @@ public final class Changes {
   /**
    * What the change at this place means.
    *
-   * @param calls the names of the functions that led to the change. A namesake of a marked function counts too
+   * @param calls the functions and scopes that led to the change
    * @param programs what the change runs
    */
-  public ChangeMeaning of(List<String> calls, Span at, Supplier<List<Invocation>> programs) {
-    var declared = around(calls, at).flatMap(function -> of(function).stream()).min(Comparator.naturalOrder());
+  public ChangeMeaning of(List<CheckedFunction> calls, Span at, Supplier<List<Invocation>> programs) {
+    var declared = around(calls).flatMap(function -> of(function).stream()).min(Comparator.naturalOrder());
     if (declared.equals(Optional.of(Kind.STOPS)) || at.file().name().startsWith(Library.PREFIX)) {
       return new ChangeMeaning(declared.orElse(Kind.HARMLESS), true);
     }
@@ -76,21 +67,15 @@ public final class Changes {
     return guess.takesDown() ? guess : new ChangeMeaning(declared.orElse(guess.kind()), marking.contains(at.file()));
   }
 
-  /** Whether the change at this place is one of the cluster, not of the node that it is sent to. */
-  public boolean isOfCluster(List<String> calls, Span at) {
-    return around(calls, at).anyMatch(Changes::isOfCluster);
+  /** Whether a change in these calls is one of the cluster, not of the node that it is sent to. */
+  public boolean isOfCluster(List<CheckedFunction> calls) {
+    return around(calls).anyMatch(function -> function.marks().has(Mark.Kind.CLUSTER));
   }
 
-  private static boolean isOfCluster(CheckedFunction function) {
-    return function.marks().has(Mark.Kind.CLUSTER);
-  }
-
-  private Stream<CheckedFunction> around(List<String> calls, Span at) {
-    return marked.stream().filter(function -> isAround(function, calls, at));
-  }
-
-  private static boolean isAround(CheckedFunction function, List<String> calls, Span at) {
-    return function.declaration().span().contains(at) || calls.contains(function.signature().name());
+  /** The functions whose marks apply in these calls. */
+  private Stream<CheckedFunction> around(List<CheckedFunction> calls) {
+    return Stream.concat(calls.stream(),
+        calls.stream().flatMap(function -> members.getOrDefault(function, List.of()).stream()));
   }
 
   /** Whether the table knows from the text of a command alone that it stops or starts a server. */

@@ -10,21 +10,20 @@ import dev.upg.language.tree.Expression;
 import dev.upg.rehearse.plan.SourceMap;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
-import java.util.List;
 
 /** The marked functions of a program, for the two things that a rehearsal needs and the journal doesn't say. */
 record MarkedFunctions(SourceMap sources) {
   /** Whether this very change takes its node out of service: it is the only one in a function marked {@code @disrupts}. */
   boolean disrupts(Entry.Intent intent) {
-    return sources.program().module().reachableFunctions().filter(function -> function.marks().has(Mark.Kind.DISRUPTS))
-        .map(MarkedFunctions::changes).anyMatch(List.of(intent.where())::equals);
+    var calls = sources.calls(intent.key()).stream()
+        .filter(function -> !(function.declaration() instanceof Declaration.Function declared && declared.isNative()))
+        .toList();
+    return !calls.isEmpty() && calls.getLast().marks().has(Mark.Kind.DISRUPTS) && changes(calls.getLast()) == 1;
   }
 
-  /** Each as {@code file:line}. */
-  private static List<String> changes(CheckedFunction function) {
+  private static long changes(CheckedFunction function) {
     return Children.all(function.declaration(), Expression.class).stream()
-        .filter(part -> Term.of(part, function.module()).isChange())
-        .map(change -> change.span().file().name() + ":" + change.span().line()).toList();
+        .filter(part -> Term.of(part, function.module()).isChange()).count();
   }
 
   /** Whether the playbook has just found its servers healthy. */
@@ -32,7 +31,7 @@ record MarkedFunctions(SourceMap sources) {
     return switch (entry) {
       case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.HELD -> isInCompletingGate(gate.place())
           || (gate.meaning().suggestsUp()
-              && (gate.meaning() != CheckMeaning.RESPONDS || sources.isInCall(gate.place(), MarkedFunctions::isGate)));
+              && (gate.meaning() != CheckMeaning.RESPONDS || sources.calls(gate.place()).stream().anyMatch(MarkedFunctions::isGate)));
       case Entry.Look look -> isInCompletingGate(look.key());
       case Entry.Result result -> isInCompletingGate(result.key());
       default -> false;
@@ -41,7 +40,7 @@ record MarkedFunctions(SourceMap sources) {
 
   /** A gate that returns nothing passes by completing. */
   private boolean isInCompletingGate(Place place) {
-    return sources.isInCall(place, function -> isGate(function)
+    return sources.calls(place).stream().anyMatch(function -> isGate(function)
         && function.declaration() instanceof Declaration.Function declared && declared.result().isEmpty());
   }
 

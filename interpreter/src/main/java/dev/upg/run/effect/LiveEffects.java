@@ -90,7 +90,7 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     var accept = effect.accept().stream().map(String::valueOf).toList();
     var attempt = new Attempt(run.ledger(), key, node.name(), run.hosts().address(node), isCommand, check, job -> {
       var meaning = site.meaning(at, effect::programs);
-      if (meaning.kind() != ChangeMeaning.Kind.FINALIZES && site.finalizes(at)) {
+      if (meaning.kind() != ChangeMeaning.Kind.FINALIZES && site.finalizes()) {
         run.ledger().notes().once(new Moment.Finalizing(run.clock().now()), run.ledger());
       }
       writeIntent(now -> new Entry.Intent(now, key, Optional.of(node.name()), request.what(),

@@ -33,10 +33,10 @@ public interface Site {
   ChangeMeaning meaning(Span at, Supplier<List<Invocation>> programs);
 
   /** Whether a change here is one of the cluster, not of the node that it is sent to. */
-  boolean changesCluster(Span at);
+  boolean changesCluster();
 
   /** Whether a change here is in a function that finalizes. */
-  boolean finalizes(Span at);
+  boolean finalizes();
 
   /** Fails if a rollback must not make this change yet. */
   void admit(Effect<?> change, Span at);

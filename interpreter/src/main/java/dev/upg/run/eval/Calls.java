@@ -111,7 +111,8 @@ public final class Calls {
 
   private static Value interpreted(CheckedFunction function, Declaration.Function declared, Arguments arguments,
       Expression.Call call, Frame frame) {
-    var own = frame.called(function.module(), environment(function, arguments, frame)).at(place(function, frame));
+    var own = frame.calling(function).called(function.module(), environment(function, arguments, frame))
+        .at(place(function, frame));
     tellOrigins(function, call, own.environment(), frame);
     new DownNodes(frame).calls(function, arguments.values());
     var inside = function.signature().kind() == Signature.Kind.ACTION ? own : own.looking();
@@ -195,7 +196,7 @@ public final class Calls {
         // It is journaled like the command, which is also where stored runs have the old values of their scopes.
         return java.call(new NativeCall(arguments, frame, call.span(), onResume));
       }
-      var at = frame.at(place(function, frame));
+      var at = frame.calling(function).at(place(function, frame));
       var lambda = lambda(function, call, frame);
       if (lambda.isPresent()) {
         return overList(function.qualifiedName(), java, (Value.Items) arguments.getFirst(), call, lambda.get(), frame);
@@ -244,13 +245,14 @@ public final class Calls {
   public static Frame insideScope(Expression.Call call, Frame frame) {
     var resolution = frame.module().resolution(call);
     var function = resolution.function().orElseThrow();
-    return frame.called(function.module(), environment(function, arguments(call, resolution, frame), frame));
+    return frame.calling(function).called(function.module(),
+        environment(function, arguments(call, resolution, frame), frame));
   }
 
   /** Inside a scope, with the values that it was entered with. */
   public static Frame insideScope(CheckedFunction scope, Map<String, Value> values, Frame frame) {
     var environment = globals(scope, frame);
     values.forEach(environment::set);
-    return frame.called(scope.module(), environment);
+    return frame.calling(scope).called(scope.module(), environment);
   }
 }

@@ -225,7 +225,7 @@ public record DownNodes(Frame frame) {
     }
     var meaning = classify.get();
     var turns = frame.section().turns();
-    boolean isSetting = frame.section().isOfScope() || frame.changesCluster(at)
+    boolean isSetting = frame.section().isOfScope() || frame.changesCluster()
         || (!turns.isEmpty() && InnerLoops.supportsOthers(turns.getFirst(), frame));
     var own = turns.isEmpty()
         ? Stream.of(target.name()).filter(all()::contains).toList()
@@ -252,7 +252,7 @@ public record DownNodes(Frame frame) {
   /** A server that an interlock has changed is its to decide about from then on: it may have stopped them all. */
   private boolean isInterlocked(String node, Span at) {
     var interlocks = frame.program().down().orElseThrow().interlocks();
-    if (interlocks.surround(at, frame)) {
+    if (Interlocks.surround(frame)) {
       note(interlockKey(node), "yes");
     }
     return noted(interlockKey(node)).isPresent() || interlocks.coverLibrary(at, frame.section().turns());

@@ -1,5 +1,6 @@
 package dev.upg.run.eval;
 
+import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.command.Invocation;
 import dev.upg.language.library.Library;
@@ -56,9 +57,11 @@ public record Frame(Context context, CheckedModule module, Environment environme
   /**
    * @param isOfScope whether this is in an {@code enter} or a {@code leave}
    * @param turns the outermost first
+   * @param calls the functions and scopes whose code led here, the outermost first. The block of a {@code with} isn't in its scopes
    */
-  record Section(Optional<String> step, boolean isDetail, boolean followsSuccess, boolean isOfScope, List<Turn> turns) {
-    static final Section TOP = new Section(Optional.empty(), false, false, false, List.of());
+  record Section(Optional<String> step, boolean isDetail, boolean followsSuccess, boolean isOfScope, List<Turn> turns,
+      List<CheckedFunction> calls) {
+    static final Section TOP = new Section(Optional.empty(), false, false, false, List.of(), List.of());
   }
 
   /** A loop's work on an item that is a node, or holds exactly one. */
@@ -108,6 +111,15 @@ public record Frame(Context context, CheckedModule module, Environment environme
         attended, looks, asking, observation);
   }
 
+  /** In one more function or scope, whose marks apply from here on. */
+  Frame calling(CheckedFunction function) {
+    return inCalls(Stream.concat(section.calls().stream(), Stream.of(function)).toList());
+  }
+
+  public Frame inCalls(List<CheckedFunction> calls) {
+    return in(new Section(step(), isDetail(), section.followsSuccess(), section.isOfScope(), section.turns(), calls));
+  }
+
   public Frame onNode(String name) {
     return new Frame(context, module, environment, Optional.of(name), section, shielded, cancelled, watched, deadline,
         guards, position, attended, looks, asking, observation);
@@ -125,7 +137,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   public Frame inStep(Statement.Step step, String title) {
     return in(new Section(Optional.of(title), isLibraryWork(step), section.followsSuccess(), section.isOfScope(),
-        section.turns()));
+        section.turns(), section.calls()));
   }
 
   /** Whether the library does all the work of this step, so that its title says enough. */
@@ -149,7 +161,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   /** @param followsSuccess whether this is the {@code leave} after a block that ran to its end */
   public Frame inScope(boolean followsSuccess) {
-    return in(new Section(step(), isDetail() || isInLibrary(), followsSuccess, true, section.turns()));
+    return in(new Section(step(), isDetail() || isInLibrary(), followsSuccess, true, section.turns(), section.calls()));
   }
 
   /** Whether this is in a node's turn or in a scope, where a loop serves that work. */
@@ -271,7 +283,8 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   /** The frame of a lambda whose probes belong to the statement that uses it: they are journaled and shared there, and limited by a wait around it. */
   Frame usedIn(Frame user) {
-    var used = shieldedIfRestoring().in(user.context).at(user.position).probing(user.asking, user.observation);
+    var used = shieldedIfRestoring().in(user.context).at(user.position).inCalls(user.section.calls())
+        .probing(user.asking, user.observation);
     var own = context == user.context || user.asking().isEmpty()
         ? used
         : used.ahead(user.asking().get(), user.cancelled);
@@ -300,7 +313,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
       inner.environment().setItem(loop.variable().text(), item);
     }
     var turns = Stream.concat(section.turns().stream(), Turn.of(loop, item).stream()).toList();
-    return inner.in(new Section(step(), isDetail(), section.followsSuccess(), section.isOfScope(), turns));
+    return inner.in(new Section(step(), isDetail(), section.followsSuccess(), section.isOfScope(), turns, section.calls()));
   }
 
   /** Interprets a block, with names of its own. */
@@ -314,17 +327,17 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   @Override
   public ChangeMeaning meaning(Span at, Supplier<List<Invocation>> programs) {
-    return program().changes().of(place().calls(), at, programs);
+    return program().changes().of(section.calls(), at, programs);
   }
 
   @Override
-  public boolean changesCluster(Span at) {
-    return program().changes().isOfCluster(place().calls(), at);
+  public boolean changesCluster() {
+    return program().changes().isOfCluster(section.calls());
   }
 
   @Override
-  public boolean finalizes(Span at) {
-    return program().changes().finalizes(place().calls(), at);
+  public boolean finalizes() {
+    return program().changes().finalizes(section.calls());
   }
 
   @Override

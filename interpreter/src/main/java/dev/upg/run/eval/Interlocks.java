@@ -19,20 +19,20 @@ import java.util.stream.Collectors;
 /**
  * Where a playbook calls functions that are marked {@code @interlock}.
  *
- * @param functions empty if it calls none
+ * @param exist whether it calls any
  * @param loops the user's loops that call one, directly or not
  */
-public record Interlocks(List<CheckedFunction> functions, Set<Span> loops) {
+public record Interlocks(boolean exist, Set<Span> loops) {
   static Interlocks of(CheckedProgram program) {
     var playbook = program.module();
     if (program.unit().statements().stream().noneMatch(statement -> callsOne(statement, playbook))) {
-      return new Interlocks(List.of(), Set.of());
+      return new Interlocks(false, Set.of());
     }
     var loops = playbook.reachableModules().stream().filter(module -> !module.isLibrary())
         .flatMap(module -> Children.all(module.unit(), Foreach.class).stream()
             .filter(loop -> callsOne(loop.body(), module)))
         .map(Foreach::span).collect(Collectors.toSet());
-    return new Interlocks(playbook.reachableFunctions().filter(Interlocks::isOne).toList(), loops);
+    return new Interlocks(true, loops);
   }
 
   private static boolean callsOne(Node code, CheckedModule module) {
@@ -53,15 +53,9 @@ public record Interlocks(List<CheckedFunction> functions, Set<Span> loops) {
     return function.marks().get(Mark.Kind.INTERLOCK).map(Mark::words).orElse(List.of());
   }
 
-  boolean exist() {
-    return !functions.isEmpty();
-  }
-
-  /** Whether the change at this place is made in one of them. */
-  boolean surround(Span at, Frame frame) {
-    var calls = frame.place().calls();
-    return functions.stream().anyMatch(
-        function -> function.declaration().span().contains(at) || calls.contains(function.signature().name()));
+  /** Whether the change in this frame is made in such a function. */
+  static boolean surround(Frame frame) {
+    return frame.section().calls().stream().anyMatch(Interlocks::isOne);
   }
 
   /** Whether the library makes this change as part of a procedure that has its interlock. It knows itself which steps need one. */

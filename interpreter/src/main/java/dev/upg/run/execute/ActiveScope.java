@@ -15,6 +15,7 @@ import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Stopped;
+import dev.upg.run.eval.CallPath;
 import dev.upg.run.eval.Calls;
 import dev.upg.run.eval.Caption;
 import dev.upg.run.eval.Context;
@@ -51,9 +52,13 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
 
   /** Empty if the record can't be read, or doesn't have what the scope's {@code leave} needs now. */
   static Optional<ActiveScope> recorded(Entry.ScopeEntered entered, Frame top) {
-    var frame = entered.node().map(top::onNode).orElse(top).at(top.position().at(entered.place()));
+    var frame = entered.node().map(top::onNode).orElse(top).at(top.position().at(entered.place()))
+        .inCalls(CallPath.to(entered.place().parent(), top.module()).calls());
+    // Each binding of an interface has its own copy of a scope. If an edit has removed the call, only the name is left.
+    var candidates = Stream.concat(CallPath.to(entered.place(), top.module()).calls().reversed().stream(),
+        top.module().reachableFunctions());
     var scope = saved(entered, top)
-        .flatMap(saved -> top.module().reachableFunctions()
+        .flatMap(saved -> candidates
             .filter(
                 function -> function.declaration() instanceof Declaration.Scope && name(function).equals(saved.type()))
             .findFirst()

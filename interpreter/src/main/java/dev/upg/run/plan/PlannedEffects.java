@@ -30,7 +30,7 @@ record PlannedEffects(RunServices run, Foresight foresight) implements Effects {
     var reporter = run.reporter();
     var node = effect.node().name();
     var text = reporter.hideSecrets(effect.text());
-    var target = site.changesCluster(at) ? "the cluster" : node;
+    var target = site.changesCluster() ? "the cluster" : node;
     if (effect instanceof CommandEffect command) {
       var request = command.request();
       var input = request.stdin().map(reporter::hideSecrets)

@@ -11,7 +11,6 @@ import dev.upg.language.meaning.Checks;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Statement;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -125,7 +124,8 @@ final class MeaningTest {
 
   private static ChangeMeaning meaning(String mark, String caller, String script) {
     var program = compile(HEAD + mark + "action work(one: node) { remote one \"true\" }\nwork(node)");
-    return new Changes(program.module()).of(List.of(caller), program.unit().statements().getLast().span(),
+    return new Changes(program.module()).of(program.module().function(caller).stream().toList(),
+        program.unit().statements().getLast().span(),
         () -> Invocation.in(script, word -> word, ""));
   }
 
