@@ -11,6 +11,7 @@ import dev.upg.cli.terminal.Environment;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.cli.terminal.StopSignals;
 import dev.upg.language.compile.Compilation;
+import dev.upg.language.compile.Compiler;
 import dev.upg.language.tree.Docs;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.builtin.Natives;
@@ -108,7 +109,16 @@ public final class CommandLineRun {
     })).orElse(Exit.REFUSED);
   }
 
+  /** Compiles this as the rollback of a stored run. */
+  Optional<Compilation> compileRollback(RunStore store) {
+    return compile(store, Optional.empty(), true);
+  }
+
   public Optional<Compilation> compile(RunStore store, Optional<String> rollout) {
+    return compile(store, rollout, continuation.isPresent() || planned.isPresent());
+  }
+
+  private Optional<Compilation> compile(RunStore store, Optional<String> rollout, boolean isForStoredRun) {
     var playbook = stored(store).flatMap(run -> isForRollback()
         ? StoredPlaybook.of(run)
         : rollout.isPresent()
@@ -118,7 +128,7 @@ public final class CommandLineRun {
     var shared = continuation.map(run -> StoredPlaybook.sharedModules(run, options.playbook(),
         !isForRollback() && (run.acceptChanges() || rollout.isPresent()), environment, display::hint));
     return preparation.compile(continuation.flatMap(PinnedLibrary::of).or(() -> planned.flatMap(PinnedLibrary::of)),
-        playbook, shared.orElse(Map.of()));
+        playbook, shared.orElse(Map.of()), isForStoredRun ? Compiler::forStoredRun : Compiler::new);
   }
 
   private Optional<Continuation> stored(RunStore store) {

@@ -10,6 +10,7 @@ import dev.upg.cli.options.StoredOptions;
 import dev.upg.cli.terminal.Environment;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.cli.terminal.StopSignals;
+import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Renderer;
 import dev.upg.language.source.FileErrors;
@@ -70,7 +71,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
     if (!options.window().isEmpty()) {
       display.hint("The plan shows the whole run. A maintenance window may spread it over several days.");
     }
-    return preparation.compile(Optional.empty(), Optional.empty(), Map.of())
+    return preparation.compile(Optional.empty(), Optional.empty(), Map.of(), Compiler::new)
         .map(compilation -> preparation.execute(compilation,
             (bound, target, signals) -> plan(preparation, bound, target, signals)))
         .orElse(Exit.REFUSED);

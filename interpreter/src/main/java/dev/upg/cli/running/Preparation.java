@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -61,7 +62,8 @@ public record Preparation(Environment environment, RunOptions options, Parts par
    * @param pinned the library of the stored run or plan; not used if the playbook has been edited to need more than it has
    * @param shared the run's own copy of its shared modules
    */
-  Optional<Compilation> compile(Optional<Library> pinned, Optional<StoredPlaybook> stored, Map<String, String> shared) {
+  Optional<Compilation> compile(Optional<Library> pinned, Optional<StoredPlaybook> stored, Map<String, String> shared,
+      BiFunction<Library, Map<String, String>, Compiler> compiler) {
     var texts = new HashMap<>(shared);
     stored.map(StoredPlaybook::texts).ifPresent(texts::putAll);
     var diagnostics = new Diagnostics();
@@ -72,7 +74,7 @@ public record Preparation(Environment environment, RunOptions options, Parts par
       refuse(diagnostics.sorted());
       return Optional.empty();
     }
-    Function<Library, Compilation> compile = library -> new Compiler(library, texts).compile(source.get(),
+    Function<Library, Compilation> compile = library -> compiler.apply(library, texts).compile(source.get(),
         ReadyMade.locate(options.playbook(), environment));
     var compilation = pinned.map(compile).filter(result -> result.program().isPresent())
         .orElseGet(() -> compile.apply(Library.standard()));

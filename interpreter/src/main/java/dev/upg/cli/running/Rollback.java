@@ -196,7 +196,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
     var options = options().rollingBack(playbook, settings, nodes, run.allGivenUp(), request.policy());
     var rollback = original.then(options, Optional.empty());
     var preparation = rollback.preparation();
-    var compilation = rollback.compile(store, Optional.empty());
+    var compilation = rollback.compileRollback(store);
     var declared = compilation.flatMap(Compilation::program).map(program -> program.declaredParameters().keySet());
     // A recorded parameter is an offer. One that the operator has typed must exist.
     declared.ifPresent(
@@ -255,7 +255,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
     } catch (IOException e) {
       return unreadable(e);
     }
-    int status = rollback.compile(store, Optional.empty())
+    int status = rollback.compileRollback(store)
         .flatMap(compiled -> rollback.preparation().bind(compiled, target, bound)).map(own -> own.undoing(facts))
         .map(own -> rollback.run(own, target, signals, store, Optional.empty(), Optional.of(undone(run))))
         .orElse(Exit.REFUSED);

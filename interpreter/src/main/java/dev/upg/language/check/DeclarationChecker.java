@@ -192,6 +192,7 @@ final class DeclarationChecker {
 
   /** Checks the bodies. {@code globals} is what every function of the file sees: a playbook's parameters and groups. */
   void bodies(Variables globals) {
+    RepeatedNames.check(unit, modules, diagnostics);
     allBodies(globals);
     // A member that doesn't fit would cause errors in the interface's file.
     if (!diagnostics.hasErrors()) {

@@ -2,7 +2,6 @@ package dev.upg.language.check;
 
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.tree.SourceUnit.Use;
-
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,6 +15,11 @@ public interface ModuleSource {
 
   /** Whether the files checked are the library's own: only they declare what is written in Java. */
   boolean isLibrary();
+
+  /** Whether the files belong to a stored run or plan, which an earlier release may have accepted. */
+  default boolean isForStoredRun() {
+    return false;
+  }
 
   /** A module of the library whose functions are methods of the built-in types; see {@link BuiltInModules}. */
   CheckedModule builtIn(String name);

@@ -11,7 +11,6 @@ import dev.upg.language.library.LibraryFolder;
 import dev.upg.language.parse.Parser;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.tree.SourceUnit;
-
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,11 +23,13 @@ public final class Compiler {
   /** So deep below its list the files of the library lie at most. */
   private static final int DEEPEST = 2;
 
+  enum Purpose { COMMAND, EDITOR, STORED_RUN }
+
   private final Library library;
   private final Function<String, String> texts;
   /** For a file, the modules that it needn't check again. */
   private final Function<Path, Map<Path, CheckedModule>> cache;
-  private final boolean isForEditor;
+  private final Purpose purpose;
   private final Map<Path, LibraryFolder> folders = new ConcurrentHashMap<>();
 
   public Compiler(Library library) {
@@ -37,15 +38,20 @@ public final class Compiler {
 
   /** @param texts what the user's own modules said at another time, by the names that messages call them */
   public Compiler(Library library, Map<String, String> texts) {
-    this(library, Map.copyOf(texts)::get, file -> new HashMap<>(), false);
+    this(library, Map.copyOf(texts)::get, file -> new HashMap<>(), Purpose.COMMAND);
   }
 
   private Compiler(Library library, Function<String, String> texts, Function<Path, Map<Path, CheckedModule>> cache,
-      boolean isForEditor) {
-    this.isForEditor = isForEditor;
+      Purpose purpose) {
+    this.purpose = purpose;
     this.library = library;
     this.texts = texts;
     this.cache = cache;
+  }
+
+  /** For a stored run, its rollback, or a saved plan. A check that is newer than they are must not keep them from finishing. */
+  public static Compiler forStoredRun(Library library, Map<String, String> texts) {
+    return new Compiler(library, Map.copyOf(texts)::get, file -> new HashMap<>(), Purpose.STORED_RUN);
   }
 
   /**
@@ -55,14 +61,14 @@ public final class Compiler {
    */
   public static Compiler incremental(Library library, Function<String, String> texts) {
     var cache = new HashMap<Path, CheckedModule>();
-    return new Compiler(library, texts, file -> cache, true);
+    return new Compiler(library, texts, file -> cache, Purpose.EDITOR);
   }
 
   /** For many files, none of which changes meanwhile. The modules that they import are checked once for each project. Thread-safe. */
   public static Compiler forUnchangingFiles(Library library) {
     var byProject = new ConcurrentHashMap<Path, Map<Path, CheckedModule>>();
     return new Compiler(library, name -> null,
-        file -> byProject.computeIfAbsent(new SharedModules(file).project(), any -> new HashMap<>()), false);
+        file -> byProject.computeIfAbsent(new SharedModules(file).project(), any -> new HashMap<>()), Purpose.COMMAND);
   }
 
   /** Resolves names and types as far as the errors in the file allow. */
@@ -75,7 +81,7 @@ public final class Compiler {
   }
 
   private UserModules modules(SourceFile file, Path path, Map<Path, CheckedModule> known) {
-    return new UserModules(library, path, Path.of(file.name()), texts, known, isForEditor);
+    return new UserModules(library, path, Path.of(file.name()), texts, known, purpose);
   }
 
   /**

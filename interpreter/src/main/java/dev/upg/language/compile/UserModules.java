@@ -42,7 +42,7 @@ final class UserModules implements ModuleSource {
   private final Function<String, String> texts;
   private final Map<Path, CheckedModule> cache;
   private final SharedModules shared;
-  private final boolean isForEditor;
+  private final Compiler.Purpose purpose;
   private final List<Open> open = new ArrayList<>();
   private final Map<Path, Optional<CheckedModule>> loaded = new HashMap<>();
 
@@ -51,12 +51,12 @@ final class UserModules implements ModuleSource {
    * @param shown how messages name it
    * @param texts of files that aren't to be read from the disk, by how messages name them
    * @param cache modules that earlier compilations found no problem in
-   * @param isForEditor an editor opens files by name, so it gets the paths of shared modules
+   * @param purpose an editor opens files by name, so it gets the paths of shared modules
    */
   UserModules(Library library, Path file, Path shown, Function<String, String> texts, Map<Path, CheckedModule> cache,
-      boolean isForEditor) {
+      Compiler.Purpose purpose) {
     this.shared = new SharedModules(file);
-    this.isForEditor = isForEditor;
+    this.purpose = purpose;
     this.cache = cache;
     this.library = library;
     this.texts = texts;
@@ -144,7 +144,7 @@ final class UserModules implements ModuleSource {
     }
     var unreadable = new Diagnostics();
     var source = known == null
-        ? SourceReader.read(path, isForEditor && file.isShared() ? path : file.shown, unreadable)
+        ? SourceReader.read(path, purpose == Compiler.Purpose.EDITOR && file.isShared() ? path : file.shown, unreadable)
         : Optional.of(new SourceFile(file.shown.toString(), known));
     unreadable.sorted().forEach(why -> diagnostics.add(Diagnostic
         .error(Code.UNKNOWN_MODULE, "Can't read the module `" + use.path().orElseThrow() + "`", use.span(), why.title())
@@ -164,6 +164,11 @@ final class UserModules implements ModuleSource {
   @Override
   public Set<String> libraryModules() {
     return library.libraryModules();
+  }
+
+  @Override
+  public boolean isForStoredRun() {
+    return purpose == Compiler.Purpose.STORED_RUN;
   }
 
   @Override

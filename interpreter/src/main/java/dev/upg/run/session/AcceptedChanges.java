@@ -74,7 +74,7 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
 
   private static Optional<CheckedProgram> before(Sources sources, Bound bound, Path playbook) {
     var name = bound.program().unit().span().file().name();
-    return Optional.ofNullable(sources.texts().get(name)).flatMap(text -> new Compiler(Library.standard(), sources
+    return Optional.ofNullable(sources.texts().get(name)).flatMap(text -> Compiler.forStoredRun(Library.standard(), sources
         .texts()).compile(new SourceFile(name, text), playbook).program());
   }
 
