@@ -84,7 +84,7 @@ final class ReportWordsTest extends CommandsInFolder {
         wait until backlog(kv[0]) < -1 every 10ms timeout 30ms as "draining" else { say "never mind" }
         """);
     assertEquals(List.of("bad", "early"), all("<tr class=\"(\\w+)", page()));
-    assertHas(page(), ">timed out<", ">ended early<");
+    assertHas(page(), ">timed out<", ">ended by return<");
   }
 
   @Test

@@ -14,6 +14,7 @@ import dev.upg.run.effect.Limits;
 import dev.upg.run.effect.Observation;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.event.RunEvent.WaitEnded.EndedBy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -82,17 +83,25 @@ public final class Polling {
     frame.reporter().report(now -> new RunEvent.WaitStarted(now, id, frame.node(), condition, timeout,
         Caption.title(text()), frame.isDetail()));
     boolean held = false;
+    var endedBy = Optional.of(EndedBy.INTERRUPTION);
     try {
       held = poll();
+      endedBy = returned.isPresent() ? Optional.of(EndedBy.RETURN) : Optional.empty();
       return held;
+    } catch (Failure failure) {
+      endedBy = Optional.of(EndedBy.FAILURE);
+      throw failure;
     } catch (Stopped stopped) {
       frame.ledger().verdicts().unmet(frame.position());
       throw stopped;
     } finally {
-      boolean ended = held;
-      frame.reporter().report(
-          now -> new RunEvent.WaitEnded(now, id, frame.node(), condition, ended, values, polls, elapsed(), text()));
+      reportEnd(held, endedBy);
     }
+  }
+
+  private void reportEnd(boolean held, Optional<EndedBy> endedBy) {
+    frame.reporter().report(now -> new RunEvent.WaitEnded(now, id, frame.node(), condition, held, values, polls,
+        elapsed(), text(), endedBy));
   }
 
   private Duration elapsed() {

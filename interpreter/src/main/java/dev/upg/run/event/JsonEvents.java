@@ -37,6 +37,7 @@ import java.util.Optional;
  * wait-started     id node? condition timeoutMs
  * wait-polled      id node? condition values{} elapsedMs leftMs
  * wait-ended       id node? condition held values{} polls tookMs  the values that were seen last
+ *                  endedBy? (return, failure, interruption)      if it neither held nor timed out
  * scope-entered    node? scope
  * scope-left       node? scope succeeded
  * guard-entered    id node? condition everyMs

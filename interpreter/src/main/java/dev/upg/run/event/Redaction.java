@@ -41,7 +41,7 @@ final class Redaction {
       case RunEvent.WaitPolled e -> new RunEvent.WaitPolled(e.at(), e.id(), e.node(), e.condition(),
           hide(e.values(), secrets), e.elapsed(), e.left(), e.text());
       case RunEvent.WaitEnded e -> new RunEvent.WaitEnded(e.at(), e.id(), e.node(), e.condition(), e.held(),
-          hide(e.values(), secrets), e.polls(), e.took(), e.text());
+          hide(e.values(), secrets), e.polls(), e.took(), e.text(), e.endedBy());
       case RunEvent.ScopeEntered e -> e;
       case RunEvent.ScopeLeft e -> e;
       case RunEvent.GuardEntered e -> e;

@@ -165,10 +165,15 @@ public sealed interface RunEvent {
     public static final String IN_A_ROW = "in a row";
   }
 
-  /** @param values what was seen last, as in {@link WaitPolled}; when it held that isn't polled once more */
+  /**
+   * @param values what was seen last, as in {@link WaitPolled}; when it held that isn't polled once more
+   * @param endedBy empty if it held or timed out
+   */
   record WaitEnded(Instant at, long id, Optional<String> node, String condition, boolean held,
-      Map<String, String> values, int polls, Duration took,
-      @JsonField(written = Written.IF_SET) String text) implements RunEvent {}
+      Map<String, String> values, int polls, Duration took, @JsonField(written = Written.IF_SET) String text,
+      Optional<EndedBy> endedBy) implements RunEvent {
+    public enum EndedBy { RETURN, FAILURE, INTERRUPTION }
+  }
 
   /** @param scope the call as written: {@code cluster.meta_level("steady")} */
   record ScopeEntered(Instant at, Optional<String> node, String scope, @JsonField(written = Written.IF_SET) String text,

@@ -141,9 +141,14 @@ final class Intervals {
       wait.polls().add(new Evidence.Poll(end.at(), end.values(), Words.progress(end)));
     }
     var span = titled(wait.span(), end.text());
-    span = !end.held() && end.took().compareTo(wait.timeout()) < 0
-        ? span.ended(end.at(), end.took(), Result.EARLY, "ended early")
-        : span.ended(end.at(), end.took(), result(end.held(), false), end.held() ? "passed" : "timed out");
+    if (end.endedBy().isPresent()) {
+      span = span.ended(end.at(), end.took(), Result.EARLY, Words.outcome(end));
+    } else if (!end.held() && end.took().compareTo(wait.timeout()) < 0) {
+      // Up to 0.3.0, the event doesn't say what ended a wait.
+      span = span.ended(end.at(), end.took(), Result.EARLY, "ended early");
+    } else {
+      span = span.ended(end.at(), end.took(), result(end.held(), false), Words.outcome(end));
+    }
     return new Evidence.Wait(span, wait.timeout(), end.polls(), wait.polls());
   }
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 public record Span(Evidence.Time time, Optional<String> node, String title, String source, Result result,
     String outcome) {
 
-  /** {@code WAITING}: it ended at a question that nobody could answer. {@code EARLY}: a wait was left before its timeout, as by a {@code return}. */
+  /** {@code WAITING}: it ended at a question that nobody could answer. {@code EARLY}: a wait neither held nor timed out, as after a {@code return}. */
   public enum Result {
     OK, FAILED, WAITING, EARLY, INTERRUPTED
   }

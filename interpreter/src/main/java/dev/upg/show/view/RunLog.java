@@ -98,7 +98,7 @@ public final class RunLog implements EventListener, AutoCloseable {
       case RunEvent.WaitPolled e -> detail(e, e.node(),
           "wait " + e.id() + " polled: " + e.values() + " after " + TimeText.of(e.elapsed()) + ", "
               + TimeText.of(e.left()) + " left" + text(e.text()));
-      case RunEvent.WaitEnded e -> line(e, e.node(), "wait " + e.id() + (e.held() ? " passed" : " timed out")
+      case RunEvent.WaitEnded e -> line(e, e.node(), "wait " + e.id() + " " + Words.outcome(e)
           + " after " + TimeText.of(e.took()) + ", " + e.polls() + " polls: " + e.condition());
       case RunEvent.Sleeping e -> line(e, e.node(), "pause " + TimeText.of(e.duration()));
       case RunEvent.ScopeEntered e -> line(e, e.node(), "scope entered: " + e.scope() + text(e.text()));

@@ -193,8 +193,11 @@ public final class TextView implements EventListener {
       case RunEvent.WaitPolled e -> polled(e);
       case RunEvent.WaitEnded e -> {
         waits.ended(e.id());
-        // One that holds at once held nothing up.
-        if (!e.held() || e.polls() > 1 || verbosity > 0) {
+        if (e.endedBy().equals(Optional.of(RunEvent.WaitEnded.EndedBy.RETURN))) {
+          lines.line(e.at(), e.node(), Mark.WAITS, Style.PLAIN, textOr(e.text(), e.condition()),
+              Words.outcome(e) + " after " + TimeText.of(e.took()));
+        } else if (!e.held() || e.polls() > 1 || verbosity > 0) {
+          // One that holds at once held nothing up.
           lines.line(e.at(), e.node(), e.held(),
               textOr(e.held() ? Words.title(e.text()) : e.text(), e.condition()),
               TimeText.of(e.took()));

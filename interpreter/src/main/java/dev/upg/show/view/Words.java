@@ -39,6 +39,15 @@ public final class Words {
     return textOr(end.text(), ShownValues.of(end.condition(), end.held(), end.values()));
   }
 
+  /** How a wait has ended. */
+  public static String outcome(RunEvent.WaitEnded end) {
+    return end.endedBy().map(cause -> switch (cause) {
+      case RETURN -> "ended by return";
+      case FAILURE -> "ended by a failure";
+      case INTERRUPTION -> "interrupted";
+    }).orElse(end.held() ? "passed" : "timed out");
+  }
+
   /** What precedes the text of a scope that was left. */
   public static String restored(RunEvent.ScopeLeft left) {
     if (left.succeeded()) {

@@ -145,7 +145,7 @@ final class Tales {
             Duration.ofSeconds(295), ""),
         new RunEvent.WaitEnded(at(from + 14), 2, here, condition, succeeds, Map.of("lag(node)", succeeds ? "3" : "6"),
             3,
-            Duration.ofSeconds(10), ""),
+            Duration.ofSeconds(10), "", Optional.empty()),
         new RunEvent.StepEnded(at(from + 15), here, "restart " + node, succeeds, Duration.ofSeconds(14), false, false,
             false),
         new RunEvent.VersionSeen(at(from + 16), node, Optional.empty(), Optional.of("2.0")),

@@ -23,7 +23,7 @@ class FoldingTest {
       new RunEvent.CommandEnded(at(1), 2, "kv-1", Optional.of(0), SECOND),
       new RunEvent.Sleeping(at(1), NODE, SECOND, true),
       new RunEvent.WaitStarted(at(2), 3, NODE, "level(a)", SECOND, "comparing offsets", true),
-      new RunEvent.WaitEnded(at(3), 3, NODE, "level(a)", false, Map.of(), 2, SECOND, "comparing offsets"),
+      new RunEvent.WaitEnded(at(3), 3, NODE, "level(a)", false, Map.of(), 2, SECOND, "comparing offsets", Optional.empty()),
       new RunEvent.CommandStarted(at(70), 4, "kv-1", true, "move 2", Optional.empty(), true),
       new RunEvent.CommandEnded(at(71), 4, "kv-1", Optional.of(0), SECOND),
       new RunEvent.CommandStarted(at(71), 5, "kv-1", true, "move 3", Optional.empty(), true),

@@ -67,7 +67,7 @@ class RunLogTest {
         command(log, at.plusSeconds(poll / 10), 3 + poll, false, 1);
       }
       log.on(new RunEvent.WaitEnded(at, 2, Optional.of("kv-1"), "healthy(node)", true, Map.of(), 3_000,
-          Duration.ofDays(6), ""));
+          Duration.ofDays(6), "", Optional.empty()));
       command(log, at, 70_000, true, 3);
     }
     var text = Files.readString(file);
