@@ -14,13 +14,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The lock that this process holds on a cluster: on more than half of the nodes that keep it, so that nobody else does. */
+/** The lock that this process holds on a cluster: on more than half of its keepers, and on each other node that responded. */
 public final class ClusterLock implements AutoCloseable {
   /** How long a lock outlives a process that doesn't renew it. */
   public static final Duration LEASE = Duration.ofMinutes(2);
@@ -30,15 +31,16 @@ public final class ClusterLock implements AutoCloseable {
 
   private static final Duration RENEWAL = Duration.ofSeconds(10);
 
-  private final List<LockNode> keepers;
+  private final Releases releases;
+  /** Of the keepers. */
   private final List<LockFile> files;
   private final Renewals renewals;
   private final Supplier<Holder> me;
   private final BooleanSupplier isLeased;
   private final Claim claim;
   private final Clock clock;
-  /** Of the nodes that this run changes. */
-  private final Map<LockNode, NodeLock> changed = new ConcurrentHashMap<>();
+  /** Of the other targets, and of the nodes that this run changes. */
+  private final Map<LockNode, NodeLock> nodeLocks = new ConcurrentHashMap<>();
   /** Whom each file was taken from. */
   private final Map<LockFile, LockFailure.Held> former = new LinkedHashMap<>();
   /** When a renewal began that most nodes took. */
@@ -49,9 +51,9 @@ public final class ClusterLock implements AutoCloseable {
   private boolean closed;
   private Optional<Thread> renewal = Optional.empty();
 
-  private ClusterLock(List<LockNode> keepers, Supplier<Holder> me, BooleanSupplier isLeased, Claim claim, Clock clock) {
-    this.keepers = keepers;
-    this.files = keepers.stream().map(node -> new LockFile(node, isLeased, this::isReleased)).toList();
+  private ClusterLock(LockTargets nodes, Supplier<Holder> me, BooleanSupplier isLeased, Claim claim, Clock clock) {
+    this.releases = new Releases(nodes, clock);
+    this.files = nodes.keepers().stream().map(node -> new LockFile(node, isLeased, releases::has)).toList();
     this.renewals = new Renewals(files, this::isMost);
     this.me = me;
     this.isLeased = isLeased;
@@ -63,84 +65,30 @@ public final class ClusterLock implements AutoCloseable {
   /**
    * Takes the lock.
    *
-   * @param nodes that keep it: the same, in the same order, for everybody
    * @param me what is written, asked for at each renewal
    * @param clock of this machine
    * @param lost is told once, from another thread, when somebody has taken the lock away
    */
-  public static ClusterLock take(List<LockNode> nodes, Supplier<Holder> me, Claim claim, Clock clock,
+  public static ClusterLock take(LockTargets nodes, Supplier<Holder> me, Claim claim, Clock clock,
       Consumer<String> lost) throws LockFailure.Denied, InterruptedException {
     return take(nodes, me, () -> true, claim, clock, lost);
   }
 
   /** @param isLeased whether the run's lease in its store is valid; while it isn't, a lock that has disappeared is not created again */
-  public static ClusterLock take(List<LockNode> nodes, Supplier<Holder> me, BooleanSupplier isLeased, Claim claim,
+  public static ClusterLock take(LockTargets nodes, Supplier<Holder> me, BooleanSupplier isLeased, Claim claim,
       Clock clock, Consumer<String> lost) throws LockFailure.Denied, InterruptedException {
-    nodes.forEach(node -> node.host().approach());
     var lock = new ClusterLock(nodes, me, isLeased, claim, clock);
-    try {
-      lock.takeAll();
-      var runs = new LinkedHashMap<String, LockFailure.Held>();
-      lock.former.values().forEach(held -> runs.putIfAbsent(held.holder().run(), held));
-      runs.values().forEach(claim.taken());
-      var working = lock.former.values().stream().filter(claim.works()).findFirst();
-      if (working.isPresent()) {
-        claim.waiting().accept(working.get().holder());
-        clock.sleep(NOTICE);
-      }
-    } catch (LockFailure.Denied | InterruptedException e) {
-      // Who doesn't get all of it took nothing from anybody.
-      lock.giveBack(held -> true, Optional.empty());
-      throw e;
-    }
+    lock.acquire(nodes.others());
     lock.renewal = Optional.of(Thread.ofVirtual().name("upg-lock").start(() -> lock.renewAgainAndAgain(lost)));
     return lock;
   }
 
-  private void takeAll() throws LockFailure.Denied, InterruptedException {
-    var reasons = new LinkedHashMap<String, String>();
-    var unreached = new LinkedHashMap<String, HostFailure>();
-    Optional<LockFailure.Unreadable> unreadable = Optional.empty();
-    for (var file : files) {
-      try {
-        var found = file.hold(me.get());
-        if (found.isPresent() && found.get() instanceof LockFailure.Held held && claim.isOn(held, me.get())) {
-          former.put(file, held);
-          found = file.takeFrom(held.holder().owner(), me.get());
-          found.ifPresent(other -> former.remove(file));
-        } else if (found.isPresent() && found.get() instanceof LockFailure.Unreadable && claim.isUnknownToo()) {
-          found = file.takeFromNobody(me.get());
-        }
-        if (found.isPresent() && found.get() instanceof LockFailure.Unreadable nobodys) {
-          // As a node that is down: the others say enough. The file is written anew when the lock is renewed.
-          unreadable = unreadable.or(() -> Optional.of(nobodys));
-          reasons.put(file.node(), "the lock file on `" + file.node() + "` is invalid");
-        } else if (found.isPresent()) {
-          throw new LockFailure.Denied(found.get());
-        }
-      } catch (HostFailure e) {
-        reasons.put(file.node(), e.getMessage());
-        if (e.isBeforehand()) {
-          unreached.put(file.node(), e);
-        }
-      }
-    }
-    if (!isMost(files.size() - reasons.size()) && !claim.isUnknownToo()) {
-      // Where too few nodes can be reached, their files are the second thing to look at.
-      if (unreadable.isPresent() && isMost(files.size() - unreached.size())) {
-        throw new LockFailure.Denied(unreadable.get());
-      }
-      throw new LockFailure.Denied(new LockFailure.Unknown(reasons, unreached, files.size()));
-    }
-  }
-
-  private boolean isReleased(Holder holder) {
-    return peek(releasesOf(holder.run())).stream().flatMap(Optional::stream)
-        .anyMatch(release -> release.holder().isOrFollows(holder));
-  }
-
-  private List<LockFile> releasesOf(String run) {
-    return keepers.stream().map(node -> LockFile.releaseOf(run, node)).toList();
+  private void acquire(List<LockNode> others) throws LockFailure.Denied, InterruptedException {
+    var locks = others.stream().map(node -> nodeLocks.computeIfAbsent(node, this::nodeLock)).toList();
+    var acquisition = new Acquisition(files, locks.stream().map(NodeLock::file).toList(), me.get(), claim, releases,
+        clock);
+    former.putAll(acquisition.take());
+    locks.stream().filter(lock -> acquisition.holds(lock.file())).forEach(NodeLock::keep);
   }
 
   private boolean isMost(int held) {
@@ -165,18 +113,17 @@ public final class ClusterLock implements AutoCloseable {
   }
 
   /**
-   * To be asked before each change on a node, after {@link #refusal()}: the first time the node's own lock is taken, since another run may
-   * work there whose cluster is kept by other nodes.
+   * To be asked before each change on a node, after {@link #refusal()}: the node may not have been locked at the start.
    *
    * @return who has the node
    */
   public Optional<LockFailure.Held> take(LockNode node) throws InterruptedException {
-    return changed.computeIfAbsent(node, this::nodeLock).take();
+    return nodeLocks.computeIfAbsent(node, this::nodeLock).take();
   }
 
   private NodeLock nodeLock(LockNode node) {
     var kept = files.stream().filter(file -> file.isOf(node)).findFirst();
-    return new NodeLock(kept.orElseGet(() -> new LockFile(node, isLeased, this::isReleased)), kept.isPresent(), me,
+    return new NodeLock(kept.orElseGet(() -> new LockFile(node, isLeased, releases::has)), kept.isPresent(), me,
         claim, clock,
         this::lost);
   }
@@ -188,14 +135,29 @@ public final class ClusterLock implements AutoCloseable {
     return changes;
   }
 
-  /** Removes the locks that a run which has ended still has on these nodes. */
-  public static void release(String run, Collection<LockNode> nodes) {
-    everywhere(nodes.stream().map(LockFile::new).toList(), file -> {
-      var holder = file.peek().map(LockFailure.Held::holder).filter(one -> one.run().equals(run));
-      if (holder.isPresent()) {
-        file.release(holder.get());
-      }
-    });
+  /**
+   * Removes the locks of a run that has ended, and records that for those that remain.
+   *
+   * @param last its last process
+   * @param more further nodes that it may have locked
+   * @param isComplete false if it may also have locked nodes that are no longer known
+   */
+  public static void release(Holder last, LockTargets nodes, Collection<LockNode> more, boolean isComplete) {
+    var left = new ConcurrentSkipListSet<String>();
+    everywhere(Stream.concat(nodes.all().stream(), more.stream()).distinct().map(LockFile::new).toList(),
+        releasing(last, left));
+    if (!left.isEmpty() || !isComplete) {
+      new Releases(nodes, Clock.system()).add(last, left);
+    }
+  }
+
+  /** @param left is filled with the nodes where the release fails */
+  private static Last<LockFile> releasing(Holder holder, Set<String> left) {
+    return file -> {
+      left.add(file.node());
+      file.releaseEarlier(holder);
+      left.remove(file.node());
+    };
   }
 
   /** What {@link #take} would find if none of the nodes can be reached; else empty. Changes nothing. */
@@ -236,7 +198,7 @@ public final class ClusterLock implements AutoCloseable {
     for (var found : peek(files).stream().flatMap(Optional::stream).toList()) {
       if (found.holder().owner().equals(mine.owner())) {
         held++;
-      } else if (!mine.succeeds(found.holder()) && !isReleased(found.holder())) {
+      } else if (!mine.succeeds(found.holder()) && !releases.has(found.holder())) {
         lost(found);
         return false;
       }
@@ -317,33 +279,26 @@ public final class ClusterLock implements AutoCloseable {
 
   @Override
   public void close() {
-    close(Set.of());
+    close(Set.of(), true);
   }
 
   /**
-   * Releases the locks. If a node doesn't respond, the keepers record the release, so that its lock blocks nobody later.
+   * Releases the locks. If a node doesn't respond, the others record the release, so that its lock blocks nobody later.
    *
    * @param more nodes that an earlier process of the run may have locked
+   * @param isComplete false if it may also have locked nodes that are no longer known
    * @return the nodes whose lock may block the next run all the same
    */
-  public Set<String> close(Collection<LockNode> more) {
+  public Set<String> close(Collection<LockNode> more, boolean isComplete) {
     var left = new ConcurrentSkipListSet<String>();
-    Last<LockFile> release = file -> {
-      left.add(file.node());
-      file.releaseEarlier(me.get());
-      left.remove(file.node());
-    };
+    var release = releasing(me.get(), left);
     end(release);
-    everywhere(more.stream().filter(node -> !changed.containsKey(node) && !left.contains(node.name()))
+    everywhere(more.stream().filter(node -> !nodeLocks.containsKey(node) && !left.contains(node.name()))
         .map(LockFile::new).toList(), release);
-    if (left.isEmpty() || isLost()) {
+    if ((left.isEmpty() && isComplete) || isLost()) {
       return Set.of();
     }
-    var recorded = new AtomicInteger();
-    everywhere(releasesOf(me.get().run()).stream().filter(file -> !left.contains(file.node())).toList(),
-        file -> recorded.addAndGet(file.hold(me.get()).isEmpty() ? 1 : 0));
-    // The next run reaches most of the keepers.
-    return isMost(keepers.size() - recorded.get()) ? left : Set.of();
+    return releases.add(me.get(), left) ? Set.of() : left;
   }
 
   private synchronized boolean isLost() {
@@ -355,7 +310,7 @@ public final class ClusterLock implements AutoCloseable {
 
   private void end(Last<LockFile> last) {
     renewal.ifPresent(Thread::interrupt);
-    changed.values().forEach(NodeLock::stop);
+    nodeLocks.values().forEach(NodeLock::stop);
     // Who closes may have been interrupted to end a run; the last is done all the same.
     boolean interrupted = Thread.interrupted();
     synchronized (this) {
@@ -365,8 +320,12 @@ public final class ClusterLock implements AutoCloseable {
           files.forEach(file -> end(file, last));
         }
         // Of a cluster that belongs to somebody else nothing is kept.
-        var others = changed.values().stream().map(NodeLock::file).filter(file -> !files.contains(file)).toList();
-        everywhere(others, loss.isEmpty() ? last : file -> file.release(me.get()));
+        Last<LockFile> ending = loss.isEmpty() ? last : file -> file.release(me.get());
+        var byTakeover = nodeLocks.values().stream().map(NodeLock::file).filter(file -> !files.contains(file))
+            .collect(Collectors.partitioningBy(former::containsKey));
+        // Two files may be the same one, so none is released while another is given back.
+        everywhere(byTakeover.get(true), ending);
+        everywhere(byTakeover.get(false), ending);
       }
       closed = true;
     }

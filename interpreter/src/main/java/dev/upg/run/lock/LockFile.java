@@ -46,6 +46,10 @@ final class LockFile {
     return node.name();
   }
 
+  String key() {
+    return node.key();
+  }
+
   boolean isOf(LockNode other) {
     return node.equals(other);
   }

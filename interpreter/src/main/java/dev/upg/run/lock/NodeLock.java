@@ -5,11 +5,12 @@ import dev.upg.transport.host.HostFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The lock of a node that a run changes: taken before the first change there and renewed until the run ends. Thread-safe. */
+/** The lock of one node: taken at the start, or else before the first change there, and renewed until the run ends. Thread-safe. */
 final class NodeLock {
   /** Less often than the cluster's own lock: a run may change hundreds of nodes. */
   private static final Duration RENEWAL = ClusterLock.LEASE.dividedBy(2);
@@ -25,6 +26,7 @@ final class NodeLock {
   /** When the node was last asked, whatever it answered. */
   private Optional<Instant> asked = Optional.empty();
   private boolean isOurs;
+  private boolean isChanged;
   private volatile Optional<Thread> renewal = Optional.empty();
 
   /**
@@ -53,8 +55,10 @@ final class NodeLock {
   Optional<LockFailure.Held> take() throws InterruptedException {
     asking.lockInterruptibly();
     try {
-      boolean isKnown = asked.isPresent()
+      boolean isKnown = isChanged && asked.isPresent()
           && (isOurs && renewedByCluster || clock.since(asked.get()).compareTo(ClusterLock.NOTICE) <= 0);
+      isChanged = true;
+      file.willChange();
       return isKnown ? Optional.empty() : ask();
     } finally {
       asking.unlock();
@@ -63,7 +67,6 @@ final class NodeLock {
 
   private Optional<LockFailure.Held> ask() throws InterruptedException {
     var began = clock.now();
-    file.willChange();
     try {
       var found = file.hold(me.get());
       if (found.isPresent() && found.get() instanceof LockFailure.Held held) {
@@ -80,17 +83,24 @@ final class NodeLock {
       if (found.isPresent() && found.get() instanceof LockFailure.Held held) {
         return Optional.of(held);
       }
-      isOurs |= found.isEmpty();
+      if (found.isEmpty()) {
+        keep();
+      }
     } catch (HostFailure e) {
       // The change itself tells what is wrong with the node, if it matters.
       asked = Optional.of(began);
       return Optional.empty();
     }
     asked = Optional.of(began);
-    if (isOurs && !renewedByCluster && renewal.isEmpty()) {
+    return Optional.empty();
+  }
+
+  /** Renews a lock that was just taken. */
+  void keep() {
+    isOurs = true;
+    if (!renewedByCluster && renewal.isEmpty()) {
       renewal = Optional.of(Thread.ofVirtual().name("upg-lock-" + file.node()).start(this::renewAgainAndAgain));
     }
-    return Optional.empty();
   }
 
   private Optional<LockFailure> takeFrom(LockFailure.Held held) throws HostFailure, InterruptedException {
@@ -108,9 +118,12 @@ final class NodeLock {
 
   private void renewAgainAndAgain() {
     try {
+      // Locks that were taken together are not all renewed at the same moment.
+      var pause = RENEWAL.minusMillis(ThreadLocalRandom.current().nextLong(RENEWAL.toMillis() / 2));
       boolean goesOn = true;
       while (goesOn) {
-        clock.sleep(RENEWAL);
+        clock.sleep(pause);
+        pause = RENEWAL;
         asking.lockInterruptibly();
         try {
           goesOn = ask().isEmpty();

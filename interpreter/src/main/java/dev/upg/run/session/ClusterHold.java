@@ -68,7 +68,7 @@ record ClusterHold(Optional<ClusterLock> lock, BorrowedLock borrowed, LockNodes 
       } else if (!isStored) {
         held.leave("the end of its journal is not in the store yet");
       } else {
-        var left = held.close(nodes.of(record.reached(), record.opened().identity()));
+        var left = held.close(nodes.of(record.reached(), record.opened().identity()), nodes.hasSameTargets());
         if (!left.isEmpty()) {
           warn.accept("Couldn't release the lock on " + String.join(", ", left)
               + ". If it blocks a later run, pass `--take-over " + record.folder().name() + "`.");

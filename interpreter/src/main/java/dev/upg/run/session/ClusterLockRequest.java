@@ -72,8 +72,8 @@ record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes
    */
   private Optional<ClusterLock> lock(Set<String> named, Set<String> idle, Set<String> told)
       throws Refused, InterruptedException {
-    var keepers = nodes.ofCluster();
-    if (keepers.isEmpty()) {
+    var targets = nodes.targets();
+    if (targets.keepers().isEmpty()) {
       return Optional.empty();
     }
     Supplier<Holder> holder = () -> me.at(doing.text());
@@ -84,7 +84,7 @@ record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes
     try {
       return Optional.of(fencing.isPresent()
           ? fencing.get().lock(holder, claim, why -> front.stop(RunEvent.StopAsked.LEASE_LOST + why))
-          : ClusterLock.take(keepers, holder, claim, Clock.system(), front::stop));
+          : ClusterLock.take(targets, holder, claim, Clock.system(), front::stop));
     } catch (LockFailure.Denied denied) {
       front.show(switch (denied.why()) {
         case LockFailure.Held held -> List.of(HeldCluster.told(held, store));

@@ -98,7 +98,7 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
         .flatMap(identity -> Stream.of(identity.getOrDefault("group " + group, "").split(" "))).toList());
   }
 
-  private Stream<Map<String, String>> identities() {
+  Stream<Map<String, String>> identities() {
     return Stream.concat(Stream.of(contents.opened().identity()),
         contents.revisions().stream().map(Entry.Revised::identity));
   }

@@ -5,10 +5,12 @@ import dev.upg.run.bind.Bound;
 import dev.upg.run.lock.ClusterLock;
 import dev.upg.run.lock.LockFailure;
 import dev.upg.run.lock.LockNode;
+import dev.upg.run.lock.LockTargets;
 import dev.upg.transport.host.Connector;
 import dev.upg.transport.host.HostAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +30,8 @@ import java.util.zip.CRC32C;
 final class LockNodes {
   /** Of each group, so that playbooks that share a group see each other. */
   private static final int NODES_OF_A_GROUP = 3;
+  /** So many nodes of each group are locked whatever the limit. A run on a few nodes of a large group doesn't connect to all. */
+  private static final int ALWAYS_LOCKED = 32;
 
   /** The file's name on nodes that are reached by SSH. */
   private static final String MACHINE = "machine";
@@ -35,6 +39,7 @@ final class LockNodes {
   static final String LOCAL_LOCK = "local-lock";
 
   private final Bound bound;
+  private final Optional<Continuation> earlier;
   private final Connector connector;
   private final String inventory;
   private final String cluster;
@@ -43,8 +48,14 @@ final class LockNodes {
   private final Map<Object, LockNode> known = new ConcurrentHashMap<>();
 
   LockNodes(RunRequest request, Connector connector) {
+    this(request, request.bound(), request.continuation(), connector);
+  }
+
+  /** A run that is continued keeps its order of nodes, and so its keepers. */
+  LockNodes(RunRequest request, Bound bound, Optional<Continuation> earlier, Connector connector) {
     this.givenUp = request.givenUp();
-    this.bound = request.bound();
+    this.bound = earlier.map(run -> run.inOrder(bound)).orElse(bound);
+    this.earlier = earlier;
     this.connector = connector;
     this.inventory = localLock(request);
     this.cluster = request.store().cluster().orElse("");
@@ -69,6 +80,26 @@ final class LockNodes {
   List<LockNode> ofCluster() {
     var usual = keepers(group -> group.limit(NODES_OF_A_GROUP).filter(this::counts));
     return usual.isEmpty() ? keepers(group -> group.filter(this::counts).limit(NODES_OF_A_GROUP)) : usual;
+  }
+
+  /** Besides the keepers, the nodes within the limit and the lowest addresses of each group. Neither depends on the inventory's order. */
+  LockTargets targets() {
+    var keepers = ofCluster();
+    boolean isLocal = bound.nodes().filter(this::counts).allMatch(node -> bound.address(node).local());
+    var byAddress = Comparator.comparing((Value.NodeRef node) -> RunIdentity.address(bound.address(node)))
+        .thenComparing(Value.NodeRef::name);
+    var lowest = bound.groups().values().stream()
+        .flatMap(group -> group.stream().sorted(byAddress).limit(ALWAYS_LOCKED));
+    var others = Stream.concat(bound.nodes().filter(bound::isInLimit), lowest)
+        .filter(node -> counts(node) && bound.address(node).local() == isLocal).map(this::of).distinct()
+        .filter(node -> !keepers.contains(node)).toList();
+    return new LockTargets(keepers, others);
+  }
+
+  /** False if an earlier process of the run may have locked a machine that isn't among the {@link #targets} any more. */
+  boolean hasSameTargets() {
+    return earlier.stream().flatMap(Continuation::identities)
+        .allMatch(identity -> RunIdentity.hasSameMachines(identity, RunIdentity.of(bound)));
   }
 
   private boolean counts(Value.NodeRef node) {

@@ -106,8 +106,11 @@ public record RolledBack(Continuation run, Bound bound, Path playbook) {
         throw new IOException("the store is unavailable");
       }
       if (execution.failure().isEmpty()) {
-        // The rollback has taken over only the locks of the nodes that it has changed.
-        ClusterLock.release(name(), nodes.of(journal.record().reached(), now.contents().opened().identity()));
+        // The rollback may have other groups and another limit, so it hasn't taken over every lock.
+        var last = ClusterHold.holder(bound.program().title(), journal, clock.now())
+            .fenced(journal.file() instanceof StoreJournal stored ? stored.fence() : 0, 0);
+        ClusterLock.release(last, nodes.targets(),
+            nodes.of(journal.record().reached(), now.contents().opened().identity()), nodes.hasSameTargets());
       }
       return execution.failure();
     } catch (Refused e) {

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** What a run is of: a process that goes on with it has to have the same. No secrets. */
 public final class RunIdentity {
@@ -133,6 +134,18 @@ public final class RunIdentity {
   /** As the inventory says them. */
   static String variables(Map<String, String> identity, String node) {
     return identity.get(NODE + node).substring(identity.get(NODE + node).indexOf(" {") + 1);
+  }
+
+  /** Whether both have the same limit, and the same addresses in each group, in any order. */
+  static boolean hasSameMachines(Map<String, String> one, Map<String, String> other) {
+    return Objects.equals(one.get("limit"), other.get("limit")) && machines(one).equals(machines(other));
+  }
+
+  private static Map<String, List<String>> machines(Map<String, String> identity) {
+    var machines = new TreeMap<String, List<String>>();
+    Entry.Opened.under("group ", identity).forEach((group, names) -> machines.put(group,
+        Stream.of(names.split(" ", -1)).flatMap(name -> address(identity, name).stream()).sorted().toList()));
+    return machines;
   }
 
   /** The names of all nodes. */

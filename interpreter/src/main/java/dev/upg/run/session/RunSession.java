@@ -158,7 +158,7 @@ public final class RunSession {
     var me = ClusterHold.holder(bound.program().title(), journal, clock.now());
     var nodes = new LockNodes(request, connector);
     var fencing = journal.file() instanceof StoreJournal stored
-        ? Optional.of(new StoreFencing(stored, journal.folder(), nodes.ofCluster(), front))
+        ? Optional.of(new StoreFencing(stored, journal.folder(), nodes.targets(), front))
         : Optional.<StoreFencing>empty();
     boolean resumesStored = fencing.isPresent() && continuation.isPresent();
     ClusterHold hold;
@@ -256,7 +256,7 @@ public final class RunSession {
         }, observer.operator(), journal.recording(), schedule(journal.recording().history().all(Entry.class).toList()));
     key.ifPresent(run::unlock);
     request.rollsBack().ifPresent(undone -> run.rollsBack(abort -> undone.close(abort, clock, ambiguous,
-        new LockNodes(request, cluster.connector()))));
+        new LockNodes(request, undone.bound(), Optional.of(undone.run()), cluster.connector()))));
     if (!front.attach(run)) {
       return RunResult.STOPPED;
     }

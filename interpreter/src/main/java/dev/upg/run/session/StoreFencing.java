@@ -9,7 +9,7 @@ import dev.upg.run.lock.Claim;
 import dev.upg.run.lock.ClusterLock;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
-import dev.upg.run.lock.LockNode;
+import dev.upg.run.lock.LockTargets;
 import dev.upg.run.lock.UnsentJournal;
 import dev.upg.run.store.StoreJournal;
 import java.util.Comparator;
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 final class StoreFencing {
   private final StoreJournal journal;
   private final RunFiles run;
-  private final List<LockNode> keepers;
+  private final LockTargets nodes;
   private final UnsentJournal unsent;
   private final FrontEnd front;
   private volatile Optional<ClusterLock> lock = Optional.empty();
@@ -37,11 +37,11 @@ final class StoreFencing {
   private boolean isUnverified;
   private boolean hasStarted;
 
-  StoreFencing(StoreJournal journal, RunFiles run, List<LockNode> keepers, FrontEnd front) {
+  StoreFencing(StoreJournal journal, RunFiles run, LockTargets nodes, FrontEnd front) {
     this.journal = journal;
     this.run = run;
-    this.keepers = keepers;
-    this.unsent = new UnsentJournal(keepers, run.name());
+    this.nodes = nodes;
+    this.unsent = new UnsentJournal(nodes, run.name());
     this.front = front;
   }
 
@@ -51,7 +51,7 @@ final class StoreFencing {
    * @return false if the nodes have no lock at all
    */
   boolean inspectLocks() {
-    var answers = ClusterLock.holders(keepers);
+    var answers = ClusterLock.holders(nodes.all());
     var holders = answers.stream().flatMap(Optional::stream).map(LockFailure.Held::holder).toList();
     holders.stream().filter(holder -> holder.run().equals(run.name()))
         .max(Comparator.comparingLong(Holder::fence).thenComparingLong(Holder::entries))
@@ -65,7 +65,7 @@ final class StoreFencing {
 
   ClusterLock lock(Supplier<Holder> me, Claim claim, Consumer<String> lost)
       throws LockFailure.Denied, InterruptedException {
-    var taken = ClusterLock.take(keepers,
+    var taken = ClusterLock.take(nodes,
         () -> me.get().fenced(journal.fence(), Math.max(expectedEntries, journal.durableEntries())),
         journal::isLeased, claim, Clock.system(), lost);
     lock = Optional.of(taken);
@@ -75,7 +75,7 @@ final class StoreFencing {
   /** Copies to the store what earlier processes saved on the nodes. Returns whether the journal has grown. */
   boolean recover() throws StoreException {
     var loaded = unsent.load();
-    isUnverified = loaded.isEmpty() && !keepers.isEmpty();
+    isUnverified = loaded.isEmpty() && !nodes.keepers().isEmpty();
     var saved = loaded.orElse(List.of());
     nodesHaveEntries = !saved.isEmpty();
     int entries = saved.stream().mapToInt(journal::recover).sum();

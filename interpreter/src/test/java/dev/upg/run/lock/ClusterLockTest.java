@@ -45,11 +45,11 @@ final class ClusterLockTest extends LocksInFolders {
     var later = take(ANN.fenced(2, 7));
     assertFalse(earlier.confirm());
     assertEquals(Optional.of("it was taken over by ann@control-1, process 1"), earlier.refusal());
-    earlier.close(nodes());
+    earlier.close(nodes(), true);
     assertEquals(ANN.fenced(2, 7),
         assertDenied(LockFailure.Held.class, () -> take(ANN.fenced(1, 5), ANN.run())).holder());
     assertTrue(later.confirm() && Files.exists(file("n4")));
-    later.close(List.of(node("n4")));
+    later.close(List.of(node("n4")), true);
     assertFalse(Files.exists(file("n1")) || Files.exists(file("n4")));
   }
 
@@ -82,7 +82,7 @@ final class ClusterLockTest extends LocksInFolders {
   void oneOfThreeNodesMayBeDown() throws Exception {
     var nodes = nodes();
     nodes.set(0, down("n1"));
-    ClusterLock.take(nodes, () -> ANN, claim(), clock, lost::complete).close();
+    take(nodes, ANN, claim()).close();
   }
 
   @Test
@@ -90,7 +90,7 @@ final class ClusterLockTest extends LocksInFolders {
     var last = nodes().getLast();
     var breaking = new LockNode(last.name(), last.key(), JoblessHost.breakingOnce(last.host(), new AtomicBoolean(true)),
         last.folder());
-    ClusterLock.take(List.of(breaking), () -> ANN, claim(), clock, lost::complete).close();
+    take(List.of(breaking), ANN, claim()).close();
     assertFalse(Files.exists(file(last.name())));
   }
 
@@ -98,11 +98,11 @@ final class ClusterLockTest extends LocksInFolders {
   void withTooFewNodesNobodyKnows() throws Exception {
     var nodes = List.of(down("n1"), down("n2"), nodes().get(2));
     var failure = assertDenied(LockFailure.Unknown.class,
-        () -> ClusterLock.take(nodes, () -> ANN, claim(), clock, lost::complete));
+        () -> take(nodes, ANN, claim()));
     assertEquals(Map.of("n1", "no route", "n2", "no route"), failure.reasons());
     assertEquals(3, failure.nodes());
     assertFalse(Files.exists(file("n3")));
-    ClusterLock.take(nodes, () -> ANN, claim(Claim.UNKNOWN), clock, lost::complete).close();
+    take(nodes, ANN, claim(Claim.UNKNOWN)).close();
   }
 
   @Test
@@ -209,7 +209,7 @@ final class ClusterLockTest extends LocksInFolders {
   void aFolderInTheFilesPlaceIsToldAndIsNoLock() throws Exception {
     Files.createDirectories(file("n1"));
     var failure = assertDenied(LockFailure.Unknown.class,
-        () -> ClusterLock.take(List.of(node("n1")), () -> ANN, claim(), clock, lost::complete));
+        () -> take(List.of(node("n1")), ANN, claim()));
     assertTrue(failure.reasons().get("n1").endsWith("upg-lock/n1 is a directory"), failure.reasons().toString());
   }
 
@@ -275,7 +275,7 @@ final class ClusterLockTest extends LocksInFolders {
     lock.leave("half done: h4");
     assertTrue(Files.readString(file("h4")).contains("stopped=true\nnow=half done: h4\n"));
     var next = take(ANN);
-    next.close(List.of(node("h4")));
+    next.close(List.of(node("h4")), true);
     assertFalse(Files.exists(file("h4")), "whoever goes on gives back what the process before had");
   }
 
@@ -313,7 +313,7 @@ final class ClusterLockTest extends LocksInFolders {
     var place = Path.of(Files.isWritable(Path.of("/var/tmp")) ? "/var/tmp" : "/tmp").resolve("upg-lock");
     var key = "test-" + UUID.randomUUID();
     var node = new LockNode("n1", key, JoblessHost.withTmpdir(new LocalHost(), folder.toString()), Optional.empty());
-    var lock = ClusterLock.take(List.of(node), () -> ANN, claim(), clock, lost::complete);
+    var lock = take(List.of(node), ANN, claim());
     assertTrue(Files.exists(place.resolve(key)));
     lock.close();
     assertFalse(Files.exists(place.resolve(key)));
@@ -351,8 +351,8 @@ final class ClusterLockTest extends LocksInFolders {
   void aLeaseThatCannotBeRenewedEnds() throws Exception {
     var nodes = nodes();
     var switched = new AtomicReference<Host>(nodes.getFirst().host());
-    var lock = ClusterLock.take(List.of(new LockNode("n1", "n1", new SwitchedHost(switched), Optional.of(folder
-        .resolve("n1").toString()))), () -> ANN, claim(), clock, lost::complete);
+    var lock = take(List.of(new LockNode("n1", "n1", new SwitchedHost(switched), Optional.of(folder
+        .resolve("n1").toString()))), ANN, claim());
     switched.set(JoblessHost.down());
     clock.passes(Duration.ofSeconds(119));
     assertEquals(Optional.empty(), lock.refusal());
@@ -370,15 +370,15 @@ final class ClusterLockTest extends LocksInFolders {
     var disk = folder.resolve("n1").toString();
     assumeTrue(shell("mount -t tmpfs -o " + limit + " tmpfs " + disk), "only root can mount a small disk to fill");
     try {
-      var first = ClusterLock.take(nodes, () -> ANN.fenced(1, 0), claim(), clock, lost::complete);
+      var first = take(nodes, ANN.fenced(1, 0), claim());
       assertFalse(shell("cd " + disk + " && head -c 9000 /dev/zero >a && echo >b"));
       clock.passes(Duration.ofMinutes(3));
       assertEquals(Optional.empty(), first.refusal());
       first.leave("a setting that is still set, with a long description");
       var held = assertDenied(LockFailure.Held.class,
-          () -> ClusterLock.take(nodes, () -> BO, claim(), clock, lost::complete));
+          () -> take(nodes, BO, claim()));
       assertTrue(held.holder().stopped());
-      var abort = ClusterLock.take(nodes, () -> ANN.fenced(2, 0), claim(), clock, lost::complete);
+      var abort = take(nodes, ANN.fenced(2, 0), claim());
       assertEquals(ANN.fenced(2, 0), ClusterLock.holders(nodes).getFirst().orElseThrow().holder());
       abort.close();
       assertFalse(Files.exists(file("n1")));
@@ -395,7 +395,7 @@ final class ClusterLockTest extends LocksInFolders {
   void aFolderThatCannotBeWrittenIsTold() throws IOException {
     Files.createFile(folder.resolve("n1"));
     var failure = assertDenied(LockFailure.Unknown.class,
-        () -> ClusterLock.take(List.of(node("n1")), () -> ANN, claim(), clock, lost::complete));
+        () -> take(List.of(node("n1")), ANN, claim()));
     assertTrue(failure.reasons().get("n1").startsWith("can't write the lock file: mkdir: "), failure.reasons()
         .toString());
   }

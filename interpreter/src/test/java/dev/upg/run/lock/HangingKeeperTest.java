@@ -73,7 +73,7 @@ final class HangingKeeperTest extends LocksInFolders {
     var nodes = nodes();
     nodes.set(0, new LockNode("n1", "n1", new SwitchedHost(first), nodes.getFirst().folder()));
     nodes.set(2, third);
-    var lock = ClusterLock.take(nodes, () -> ANN, claim(), clock, lost::complete);
+    var lock = take(nodes, ANN, claim());
     first.set(new JoblessHost((command, output) -> {
       requests.release();
       responds.await();

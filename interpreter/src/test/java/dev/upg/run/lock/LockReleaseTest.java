@@ -21,11 +21,10 @@ final class LockReleaseTest extends LocksInFolders {
   /** Takes the lock, and releases it while `n3` and `n4` are down. */
   private Set<String> releaseWithNodesDown(Holder holder) throws Exception {
     var host = new AtomicReference<Host>(machine);
-    var lock = ClusterLock.take(List.of(node("n1"), node("n2"), switched("n3", host)), () -> holder, claim(), clock,
-        lost::complete);
+    var lock = take(List.of(node("n1"), node("n2"), switched("n3", host)), holder, claim());
     lock.take(switched("n4", host));
     host.set(JoblessHost.down());
-    return lock.close(List.of());
+    return lock.close(List.of(), true);
   }
 
   private LockNode switched(String name, AtomicReference<Host> host) throws IOException {
@@ -49,8 +48,7 @@ final class LockReleaseTest extends LocksInFolders {
   void norDoesItEndARunDuringWhichTheNodeComesBack() throws Exception {
     releaseWithNodesDown(ANN);
     var host = new AtomicReference<Host>(JoblessHost.down());
-    try (var next = ClusterLock.take(List.of(node("n1"), node("n2"), switched("n3", host)), () -> BO, claim(), clock,
-        lost::complete)) {
+    try (var next = take(List.of(node("n1"), node("n2"), switched("n3", host)), BO, claim())) {
       host.set(machine);
       assertTrue(next.confirm());
       clock.passes(Duration.ofMinutes(1));
@@ -68,18 +66,17 @@ final class LockReleaseTest extends LocksInFolders {
   @Test
   void aReleaseThatTooFewNodesKnowOfIsReported() throws Exception {
     var host = new AtomicReference<Host>(machine);
-    var lock = ClusterLock.take(List.of(node("n1"), switched("n2", host), switched("n3", host)), () -> ANN, claim(),
-        clock, lost::complete);
+    var lock = take(List.of(node("n1"), switched("n2", host), switched("n3", host)), ANN, claim());
     host.set(JoblessHost.down());
-    assertEquals(Set.of("n2", "n3"), lock.close(List.of()));
+    assertEquals(Set.of("n2", "n3"), lock.close(List.of(), true));
   }
 
   @Test
   void oneOfTwoKeepersReleasesTheLockOfOneThatWasGivenUp() throws Exception {
     var both = List.of(node("n1"), node("n2"));
-    ClusterLock.take(both, () -> ANN, claim(), clock, lost::complete).leave("n2");
-    assertEquals(Set.of(), ClusterLock.take(List.of(node("n1")), () -> ANN, claim(), clock, lost::complete)
-        .close(List.of(down("n2"))));
-    ClusterLock.take(both, () -> BO, claim(), clock, lost::complete).close();
+    take(both, ANN, claim()).leave("n2");
+    assertEquals(Set.of(), take(List.of(node("n1")), ANN, claim())
+        .close(List.of(down("n2")), true));
+    take(both, BO, claim()).close();
   }
 }

@@ -48,7 +48,11 @@ abstract class LocksInFolders {
   boolean works = true;
 
   ClusterLock take(Holder holder, String... takeOver) throws Exception {
-    return ClusterLock.take(nodes(), () -> holder, claim(takeOver), clock, lost::complete);
+    return take(nodes(), holder, claim(takeOver));
+  }
+
+  ClusterLock take(List<LockNode> keepers, Holder holder, Claim claim) throws Exception {
+    return ClusterLock.take(new LockTargets(keepers, List.of()), () -> holder, claim, clock, lost::complete);
   }
 
   static <T extends LockFailure> T assertDenied(Class<T> why, Executable taking) {

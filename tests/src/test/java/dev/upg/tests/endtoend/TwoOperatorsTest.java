@@ -88,6 +88,14 @@ final class TwoOperatorsTest {
       try (var first = run(ann, "--ssh-config", folder.resolve("three").toString())) {
         first.readUntil("begun h4");
         try (var second = run(bo, "--ssh-config", folder.resolve("three").toString())) {
+          assertEquals(4, second.end(), second.seen());
+        }
+        // Now the lock on h4 can't be read until the second run has started.
+        var locks = folder.resolve("shared/upg-lock");
+        Files.createSymbolicLink(locks, Files.move(locks, folder.resolve("hidden")));
+        Files.writeString(bo.resolve("a.upg"), Files.readString(bo.resolve("a.upg")).replace("foreach",
+            "remote web[0] \"rm %1$s; mv %2$s/hidden %1$s\"\nforeach".formatted(locks, folder)));
+        try (var second = run(bo, "--ssh-config", folder.resolve("three").toString())) {
           assertEquals(3, second.end(), second.seen());
           assertTrue(second.seen().contains("failed[UPG6012]: Another run is working on `h4`"), second.seen());
           assertTrue(second.seen().contains("= run:") && second.seen().contains(name(ann) + ", Wait"), second.seen());
@@ -107,6 +115,27 @@ final class TwoOperatorsTest {
       for (var server : List.of("anns", "bos", "shared")) {
         assertEquals(List.of("machine.last"), locks(folder.resolve(server)), "every lock is given back");
       }
+    }
+  }
+
+  @Test
+  void inventoriesWithOtherOrdersAndAddressesShareTheLock() throws Exception {
+    try (var east = server("east", "a? z?"); var west = server("west", "b? y?")) {
+      var config = Files
+          .writeString(folder.resolve("two"), "Include " + east.config() + "\nInclude " + west.config() + "\n")
+          .toString();
+      Files.writeString(ann.resolve("hosts.ini"), "[web]\na1\na2\na3\nb1\nb2\nb3\n");
+      Files.writeString(bo.resolve("hosts.ini"), "[web]\ny1\ny2\ny3\nz1\nz2\nz3\n");
+      try (var first = run(ann, "--ssh-config", config, "--limit", "a1")) {
+        first.readUntil("begun");
+        try (var second = run(bo, "--ssh-config", config, "--limit", "y1")) {
+          assertEquals(4, second.end(), second.seen());
+        }
+        Files.createFile(folder.resolve("go"));
+        assertEquals(0, first.end(), first.seen());
+      }
+      assertEquals(List.of("machine.last"), locks(folder.resolve("east")));
+      assertEquals(List.of(), locks(folder.resolve("west")));
     }
   }
 
