@@ -7,6 +7,7 @@ import dev.upg.run.journal.Place;
 import dev.upg.transport.host.Command;
 import dev.upg.transport.host.CommandResult;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -42,13 +43,26 @@ public final class Trace {
   public synchronized List<Point> points() {
     var placed = new ArrayList<Point>();
     var next = Place.ROOT;
-    for (var point : List.copyOf(points.values()).reversed()) {
+    for (var point : inStableOrder().reversed()) {
       next = point.type().isEntry() ? point.place() : next;
       placed.add(point.type() == Point.Type.PROBE || point.type() == Point.Type.CALL
           ? new Point(point.type(), point.name(), next, point.text())
           : point);
     }
     return List.copyOf(placed.reversed());
+  }
+
+  /** Lock requests are sent in parallel, but a disaster must strike the same ones in every rehearsal. */
+  private List<Point> inStableOrder() {
+    var all = new ArrayList<>(points.values());
+    int start = 0;
+    for (int end = 0; end <= all.size(); end++) {
+      if (end == all.size() || all.get(end).type() != Point.Type.INTERNAL) {
+        all.subList(start, end).sort(Comparator.comparing(Point::name));
+        start = end + 1;
+      }
+    }
+    return all;
   }
 
   public synchronized Point entry(Entry entry) {
