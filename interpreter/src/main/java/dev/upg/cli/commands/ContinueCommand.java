@@ -1,5 +1,6 @@
 package dev.upg.cli.commands;
 
+import dev.upg.cli.options.AcceptedOptions;
 import dev.upg.cli.options.Detachment;
 import dev.upg.cli.options.GroupOption;
 import dev.upg.cli.options.NodeArguments;
@@ -36,12 +37,12 @@ abstract class ContinueCommand extends Subcommand {
       + "run).")
   private Optional<String> run = Optional.empty();
 
-  @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Set a secret parameter again; secrets are "
-      + "never stored.")
+  @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Change a parameter for the rest of the run, "
+      + "or set a secret again; secrets are never stored.")
   private List<String> settings = List.of();
 
-  @Option(names = "--set-file", paramLabel = "FILE", description = "Read secret parameters from a YAML or JSON "
-      + "file. Unlike --set, this keeps them out of the process list.")
+  @Option(names = "--set-file", paramLabel = "FILE", description = "Read parameters from this YAML or JSON file "
+      + "instead of the run's. Unlike --set, this keeps secrets out of the process list.")
   private Optional<Path> settingsFile = Optional.empty();
 
   @Option(names = {"-i",
@@ -110,44 +111,49 @@ abstract class ContinueCommand extends Subcommand {
       throws IOException, EarlierRuns.Unavailable {
     var undone = continuation.record().rollsBack();
     if (undone.isEmpty()) {
-      return prepare(store, continuation, given, own -> own.execute(store, Optional.empty()));
+      return prepare(store, continuation, options(store, facts(continuation), given),
+          own -> own.execute(store, Optional.empty()));
     }
     var original = Continuation.of(new EarlierRuns(store).find(undone).folder(), true, true, false)
         .deciding(Entry.Edited.Choice.DEFAULT, continuation.allGivenUp());
-    return rollBack(store, original, given, (rollback, settings) -> {
-      var stored = options(store, continuation, settings);
+    var facts = new AcceptedOptions(original.record()).factsDuring(continuation.record(), environment.directory());
+    return rollBack(store, original, facts, given, (rollback, settings) -> {
+      var stored = options(store, facts(continuation), settings);
       return rollback.continueWith(
-          rollback.original().then(stored.rollingBack(stored.playbook(), stored.settings(), stored.limit(),
+          rollback.original().then(rollback.options().rollingBack(stored.playbook(), stored.settings(), stored.limit(),
               stored.givenUp(), stored.policy()), Optional.of(continuation)),
           original, continuation);
     });
   }
 
   /** Prepares the run that is rolled back, with its secrets. The other parameters are the rollback's. */
-  final int rollBack(RunStore anyCluster, Continuation original, Map<String, String> given,
+  final int rollBack(RunStore anyCluster, Continuation original, Map<String, String> facts, Map<String, String> given,
       ToIntBiFunction<Rollback, Map<String, String>> work) throws IOException {
     var store = anyCluster.ofCluster(original.folder());
     var secrets = new LinkedHashMap<>(given);
     secrets.keySet().retainAll(original.record().secrets());
     var others = new LinkedHashMap<>(given);
     others.keySet().removeAll(secrets.keySet());
-    return prepare(store, original.restoring(), secrets, own -> own.compile(store, Optional.empty())
+    var options = options(store, facts, secrets);
+    return prepare(store, original.restoring(), options, own -> own.compile(store, Optional.empty())
         .map(compilation -> own.preparation().execute(compilation,
             (bound, target, signals) -> work.applyAsInt(new Rollback(own, store, bound, target, signals), others)))
         .orElse(Exit.REFUSED));
   }
 
-  private RunOptions options(RunStore store, Continuation continuation, Map<String, String> given) {
+  final Map<String, String> facts(Continuation continuation) {
+    return new AcceptedOptions(continuation.record()).facts(environment.directory());
+  }
+
+  private RunOptions options(RunStore store, Map<String, String> facts, Map<String, String> given) {
     var like = new RunOptions(Path.of(""), inventories, groups.groups(), given, settingsFile, List.of(), Map.of(),
         Optional.empty(), nodes.access(sshConfig), window(), policy.policy(environment));
-    var facts = continuation.contents().opened().facts();
     return StoredOptions.options(store.isShared() ? StoredOptions.localFacts(facts, like, environment) : facts,
         like.window(), like);
   }
 
-  private int prepare(RunStore store, Continuation continuation, Map<String, String> given,
+  private int prepare(RunStore store, Continuation continuation, RunOptions options,
       ToIntFunction<CommandLineRun> work) {
-    var options = options(store, continuation, given);
     var missing = Stream
         .of(missing("-i", options.inventories().stream()), missing("--set-file", options.settingsFile().stream()),
             missing("--ssh-config", options.access().sshConfig().stream()))

@@ -38,7 +38,7 @@ final class RollbackCommand extends ContinueCommand {
     var refusal = Rollback.refusal(run.record());
     return refusal.isPresent()
         ? environment.refuse(refusal.get())
-        : rollBack(store, run, given, (rollback, settings) -> rollback.execute(run,
+        : rollBack(store, run, facts(run), given, (rollback, settings) -> rollback.execute(run,
             new Rollback.Request(settings, nodes, rollback.options().policy(), false)));
   }
 }

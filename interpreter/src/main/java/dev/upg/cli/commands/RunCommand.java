@@ -1,5 +1,6 @@
 package dev.upg.cli.commands;
 
+import dev.upg.cli.options.AcceptedOptions;
 import dev.upg.cli.options.Detachment;
 import dev.upg.cli.options.PolicyArguments;
 import dev.upg.cli.options.Rollout;
@@ -84,8 +85,9 @@ final class RunCommand extends Subcommand {
       var earlier = rollout.isEmpty()
           ? Optional.<Continuation>empty()
           : Rollout.earlierRun(rollout.get(), options.playbook(), maxFailed, store);
+      var accepted = earlier.map(run -> new AcceptedOptions(run.record()).addTo(options)).orElse(options);
       return CommandLineRun
-          .of(environment, options, parts, earlier, plan.filter(any -> earlier.isEmpty()), policy.isDetached())
+          .of(environment, accepted, parts, earlier, plan.filter(any -> earlier.isEmpty()), policy.isDetached())
           .execute(store, rollout);
     });
   }

@@ -28,7 +28,7 @@ public record RunOptions(Path playbook, List<Path> inventories, Map<String, List
   /** For the rollback of this run: the same way to the nodes, and no maintenance window. */
   public RunOptions rollingBack(Path rollback, Map<String, String> parameters, List<String> nodes,
       Map<String, String> dead, RunPolicy how) {
-    return new RunOptions(rollback, inventories, groups, parameters, Optional.empty(), nodes, dead, practice, access,
+    return new RunOptions(rollback, inventories, groups, parameters, settingsFile, nodes, dead, practice, access,
         Map.of(), how);
   }
 

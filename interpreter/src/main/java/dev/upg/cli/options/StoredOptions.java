@@ -5,6 +5,7 @@ import dev.upg.cli.terminal.Environment;
 import dev.upg.inventory.Inventory;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
+import dev.upg.run.history.RunInputs;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry.Opened;
 import dev.upg.run.journal.RunStore;
@@ -12,8 +13,8 @@ import dev.upg.run.session.RunRequest;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,14 +24,14 @@ public final class StoredOptions {
   /** Before the name of a parameter that names a file on the control machine. */
   private static final String LOCAL_FILE = "local-file ";
   /** Before the playbook's name in a {@code --group}. */
-  private static final String GROUP = "map-group ";
+  static final String GROUP = "map-group ";
   /** The fact `playbook` must stay as it was typed, because it is the name of a stored source. */
   private static final String PLAYBOOK_PATH = "playbook-path";
   /** The facts whose values are paths. */
   private static final String FILES = "(inventory|vault-id) \\d+|set-file|ssh-config|" + PLAYBOOK_PATH;
 
   /** What was taken from Ansible's settings. Without it, a run or plan continues without them, as those of earlier releases must. */
-  private static final String ANSIBLE_CONFIG = "ansible-config";
+  static final String ANSIBLE_CONFIG = "ansible-config";
 
   private StoredOptions() {}
 
@@ -46,8 +47,8 @@ public final class StoredOptions {
     options.settings().forEach((name, text) -> {
       if (bound.parameters().getOrDefault(name, Value.NONE).parts().anyMatch(Value.Secret.class::isInstance)) {
         facts.put(RunRecord.SECRET + name, "given");
-      } else {
-        facts.put("set " + name, text);
+      } else if (bound.parameters().containsKey(name)) {
+        facts.put(RunInputs.SET + name, text);
       }
     });
     options.settingsFile().ifPresent(file -> facts.put("set-file", file.toString()));
@@ -102,10 +103,13 @@ public final class StoredOptions {
   }
 
   /** Warnings, not errors: the run may be done with a file, or the path may be meant for the nodes. */
-  public static List<String> missingFiles(Map<String, String> before, Map<String, String> now) {
-    return before.keySet().stream().filter(fact -> fact.startsWith(LOCAL_FILE) && !now.containsKey(fact))
-        .map(fact -> "warning: `" + before.get(fact) + "` (parameter `" + fact.substring(LOCAL_FILE.length())
-            + "`) was on the machine that started the run, but isn't on this one. The store doesn't keep it; "
+  public static List<String> missingFiles(RunRecord run, Bound bound, Map<String, String> now) {
+    var parameters = RunFacts.parameters(bound);
+    return run.inputs().stream().flatMap(inputs -> Opened.under(LOCAL_FILE, inputs.facts()).entrySet().stream())
+        .filter(file -> file.getValue().equals(parameters.get(file.getKey())))
+        .filter(file -> !now.containsKey(LOCAL_FILE + file.getKey())).distinct()
+        .map(file -> "warning: `" + file.getValue() + "` (parameter `" + file.getKey()
+            + "`) was on the machine that ran this before, but isn't on this one. The store doesn't keep it; "
             + "copy it here if the run still has to upload it.")
         .toList();
   }
@@ -119,22 +123,28 @@ public final class StoredOptions {
 
   /** The options of the run that is gone on with. */
   public static RunOptions options(Map<String, String> facts, Map<String, String> window, RunOptions like) {
-    var given = new LinkedHashMap<>(Opened.under("set ", facts));
+    var given = new LinkedHashMap<>(Opened.under(RunInputs.SET, facts));
     given.putAll(like.settings());
     var inventories = Opened.under("inventory ", facts).values().stream().map(Path::of).toList();
-    var vaultIds = new ArrayList<>(like.access().vaultIds());
+    var vaultIds = new LinkedHashSet<>(like.access().vaultIds());
     vaultIds.addAll(Opened.under("vault-id ", facts).values());
-    var groups = new LinkedHashMap<String, List<String>>();
-    Opened.under(GROUP, facts).forEach((name, text) -> groups.put(name, List.of(text.split(","))));
+    var groups = groups(Opened.under(GROUP, facts));
     groups.putAll(like.groups());
     var own = like.access();
     var access = new Access(own.sshConfig().or(() -> Optional.ofNullable(facts.get("ssh-config")).map(Path::of)),
-        own.transport().or(() -> Optional.ofNullable(facts.get("transport")).map(Transport::valueOf)), vaultIds,
+        own.transport().or(() -> Optional.ofNullable(facts.get("transport")).map(Transport::valueOf)),
+        List.copyOf(vaultIds),
         own.asksSudoPassword(), own.readsAnsibleConfig() && facts.containsKey(ANSIBLE_CONFIG));
     return new RunOptions(Path.of(facts.get("playbook")),
         like.inventories().isEmpty() ? inventories : like.inventories(), groups, given,
         like.settingsFile().or(() -> Optional.ofNullable(facts.get("set-file")).map(Path::of)),
         Optional.ofNullable(facts.get("limit")).map(text -> List.of(text.split(","))).orElse(List.of()),
         RunRequest.givenUp(facts), Optional.empty(), access, window, like.policy());
+  }
+
+  static Map<String, List<String>> groups(Map<String, String> texts) {
+    var groups = new LinkedHashMap<String, List<String>>();
+    texts.forEach((name, text) -> groups.put(name, List.of(text.split(","))));
+    return groups;
   }
 }

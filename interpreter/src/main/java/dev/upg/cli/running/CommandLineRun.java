@@ -3,6 +3,7 @@ package dev.upg.cli.running;
 import dev.upg.cli.files.ReadyMade;
 import dev.upg.cli.files.SourceFiles;
 import dev.upg.cli.files.StoredPlaybook;
+import dev.upg.cli.options.AcceptedOptions;
 import dev.upg.cli.options.RunOptions;
 import dev.upg.cli.options.RunTarget;
 import dev.upg.cli.options.StoredOptions;
@@ -65,7 +66,8 @@ public final class CommandLineRun {
         compilation -> isForRollback() || Approvals.areKnown(options.policy().approved(), compilation, display)
             && (continuation.isPresent()
                 || new LintErrors(environment, options, display, clock).permitRun(compilation)),
-        continuation.map(run -> run.aborting() ? Integer.MAX_VALUE : run.givenUp().size()).orElse(0));
+        continuation.map(run -> run.aborting() ? Integer.MAX_VALUE : run.givenUp().size()).orElse(0),
+        continuation.map(run -> run.record().inputs().getLast().settings()).orElse(Map.of()));
   }
 
   /** @param detached whether another process waits only for the run's beginning */
@@ -137,24 +139,29 @@ public final class CommandLineRun {
 
   private Map<String, String> facts(Bound bound, RunTarget target, RunStore store, Optional<String> rollout) {
     var facts = StoredOptions.facts(options, bound, target, store, environment);
-    continuation.map(run -> run.contents().opened().facts()).or(() -> planned.map(PlanFile::facts))
+    continuation.map(run -> run.record().inputs().getLast().facts()).or(() -> planned.map(PlanFile::facts))
         .flatMap(before -> StoredOptions.changedConfig(before, facts)).ifPresent(display::hint);
     ReadyMade.of(options.playbook(), environment).ifPresent(found -> facts.put(StoredPlaybook.READY_MADE, "yes"));
     rollout.ifPresent(id -> facts.put(RunRecord.ROLLOUT, id));
     parts.hashRounds().ifPresent(rounds -> facts.put(RunKey.ROUNDS, rounds.toString()));
     stored(store).filter(run -> !run.aborting()).ifPresent(
-        run -> StoredOptions.missingFiles(run.contents().opened().facts(), facts).forEach(display::hint));
+        run -> StoredOptions.missingFiles(run.record(), bound, facts).forEach(display::hint));
+    continuation.flatMap(run -> new AcceptedOptions(run.record()).reminder(facts)).ifPresent(display::hint);
     return facts;
   }
 
   /** The playbook that rolls this one back. The operator learns before the first change if it is missing. */
   private Optional<String> wayBack(Bound bound, Map<String, String> facts) {
-    if (continuation.isPresent()) {
-      return Optional.ofNullable(continuation.get().contents().opened().facts().get(WayBack.PLAYBOOK));
+    var recorded = continuation.flatMap(run -> run.record().rollbackPlaybook());
+    var source = bound.program().unit().span().file();
+    if (continuation.filter(run -> source.text().equals(run.sources().texts().get(source.name()))).isPresent()) {
+      return recorded;
     }
     var named = Docs.rollback(bound.program().unit().doc())
         .map(name -> ReadyMade.rollback(StoredOptions.playbookPath(facts), name, environment));
-    var found = named.filter(file -> SourceFiles.exists(ReadyMade.locate(file, environment)));
+    // The recorded one may be on another machine.
+    var found = named.filter(file -> recorded.equals(Optional.of(file.toString()))
+        || SourceFiles.exists(ReadyMade.locate(file, environment)));
     named.filter(any -> found.isEmpty()).ifPresent(file -> display.hint("warning: `@rollback` names `" + file
         + "`, which doesn't exist, so `upg rollback` won't work for this run."));
     return found.map(Path::toString);

@@ -67,7 +67,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
     var preparation = new Preparation(environment, options, parts, display.clock, display, compilation -> {
       new LintErrors(environment, options, display, display.clock).show(compilation);
       return true;
-    }, 0);
+    }, 0, Map.of());
     if (!options.window().isEmpty()) {
       display.hint("The plan shows the whole run. A maintenance window may spread it over several days.");
     }

@@ -26,6 +26,7 @@ import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.library.Library;
 import dev.upg.language.value.Value;
 import dev.upg.practice.FastConnector;
+import dev.upg.run.bind.Acceptances;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.bind.SecretVariables;
@@ -49,9 +50,10 @@ import java.util.function.Predicate;
  *
  * @param check has a last look at a playbook whose nodes and parameters are known, before any node is touched
  * @param missingNodes how many nodes the inventory may lack
+ * @param recorded the values of {@code --set} that the run has from earlier processes
  */
 public record Preparation(Environment environment, RunOptions options, Parts parts, Clock clock, RunDisplay display,
-    Predicate<Compilation> check, int missingNodes) {
+    Predicate<Compilation> check, int missingNodes, Map<String, String> recorded) {
   /** What is done with the bound program; it gives the exit status. The target has all parameters that were given. */
   @FunctionalInterface
   public interface Work { int with(Bound bound, RunTarget target, StopSignals signals); }
@@ -90,7 +92,7 @@ public record Preparation(Environment environment, RunOptions options, Parts par
   Optional<Bound> bind(Compilation rollback, RunTarget target, Bound undone) {
     var program = rollback.program().orElseThrow();
     var settings = RolledBack.inherited(target.settings(), program);
-    settings.putAll(options.settings());
+    settings.putAll(given(program));
     var diagnostics = new Diagnostics();
     var bound = Binder.bind(program, target.inventory(), options.groups(), settings, options.limit(),
         Integer.MAX_VALUE, diagnostics);
@@ -168,9 +170,20 @@ public record Preparation(Environment environment, RunOptions options, Parts par
     var settings = new LinkedHashMap<>(target.settings());
     options.settingsFile()
         .ifPresent(file -> settings.putAll(SettingsFile.read(file, environment.directory(), keys, diagnostics)));
-    settings.putAll(options.settings());
+    settings.putAll(given(program));
     warnOfShownSecrets(program, options.settings().keySet(), environment);
     return settings;
+  }
+
+  /** An edit may have removed a recorded parameter from the playbook, and no option unsets one. */
+  private Map<String, String> given(CheckedProgram program) {
+    var given = new LinkedHashMap<>(options.settings());
+    recorded.forEach((name, text) -> {
+      if (!program.declaredParameters().containsKey(name) && !name.startsWith(Acceptances.PREFIX)) {
+        given.remove(name, text);
+      }
+    });
+    return given;
   }
 
   public static boolean isSecret(CheckedProgram program, String name) {

@@ -3,6 +3,7 @@ package dev.upg.cli.running;
 import dev.upg.cli.options.RunOptions;
 import dev.upg.cli.options.RunPolicy;
 import dev.upg.cli.options.RunTarget;
+import dev.upg.cli.options.StoredOptions;
 import dev.upg.cli.terminal.Environment;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.cli.terminal.StopSignals;
@@ -47,7 +48,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
   public static Optional<String> refusal(RunRecord record) throws IOException {
     var start = "Run " + record.folder().name() + " can't be rolled back: ";
     var way = record.wayBack();
-    if (!record.opened().facts().containsKey(WayBack.PLAYBOOK)) {
+    if (record.rollbackPlaybook().isEmpty()) {
       if (record.finalized().isPresent()) {
         return Optional.of(start + "the run " + record.finalized().get() + "\nupg: Nothing was changed.");
       }
@@ -274,7 +275,9 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
   }
 
   private RolledBack undone(Continuation run) {
-    return new RolledBack(run, bound, environment().resolve(options().playbook()));
+    var facts = StoredOptions.facts(options(), bound, target, store, environment());
+    run.record().rollbackPlaybook().ifPresent(file -> facts.put(WayBack.PLAYBOOK, file));
+    return new RolledBack(run, bound, environment().resolve(options().playbook()), facts);
   }
 
   private int unreadable(IOException e) {

@@ -29,6 +29,8 @@ final class FormerStates {
         playbook = Optional.ofNullable(run.facts().get(WayBack.PLAYBOOK));
         inherited.addAll(Entry.Opened.under(WayBack.INHERITED, run.facts()).values());
       }
+      case Entry.Revised revision when revision.facts().isPresent() ->
+        playbook = revision.facts().map(facts -> facts.get(WayBack.PLAYBOOK));
       case Entry.VersionSeen seen when seen.before().isPresent() || seen.after().isEmpty() -> {
         var former = of(seen.node());
         seen.before().ifPresent(version -> former.putIfAbsent(WayBack.VERSION, version));

@@ -11,6 +11,7 @@ import java.util.Optional;
 /** Follows the processes of a run, and what the latest one is doing besides its work. */
 final class Processes {
   final List<Entry.Began> all = new ArrayList<>();
+  final List<RunInputs> inputs = new ArrayList<>();
   final List<GivenAnswer> answers = new ArrayList<>();
   final List<Entry.Skipped> skipped = new ArrayList<>();
   /** The questions that have no answer yet. */
@@ -23,7 +24,14 @@ final class Processes {
 
   void apply(Entry entry) {
     switch (entry) {
+      case Entry.Opened run -> inputs.add(new RunInputs(run.identity(), run.facts()));
+      case Entry.Revised revision when !inputs.isEmpty() -> inputs.add(revision.facts()
+          .map(facts -> new RunInputs(revision.identity(), facts))
+          .orElseGet(() -> inputs.getFirst().revisedWithoutFacts(revision.identity())));
       case Entry.Began process -> {
+        if (process.facts().isPresent() && !inputs.isEmpty()) {
+          inputs.add(new RunInputs(inputs.getLast().identity(), process.facts().get()));
+        }
         all.add(process);
         questions.clear();
         restored.clear();

@@ -45,13 +45,15 @@ import java.util.function.Function;
  * @param inherited for a rollback: what the run that it undoes still has set
  * @param files the SHA-256 of each local file that it has read, by name
  * @param reached the nodes that its changes may have reached
+ * @param inputs those that it started with, then those of later processes
  */
 public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> processes, State state, Instant last,
     String why, List<NodeState> nodes, List<OpenScope> scopes, List<Entry.Intent> cut, List<Entry.Skipped> skipped,
     List<GivenAnswer> answers, Optional<String> waits, boolean stopping, boolean isIncomplete, ClusterStatus status,
     List<Entry.GivenUp> givenUp, List<Entry.Edited> edited, Optional<Cause> cause, Optional<String> waitingFor,
     List<ClusterStatus.Option> options, Optional<WayBack> wayBack, Optional<String> finalized, List<String> inherited,
-    List<RunEvent.Accepted> accepted, List<RunEvent.Remarked> remarks, Map<String, String> files, Set<String> reached) {
+    List<RunEvent.Accepted> accepted, List<RunEvent.Remarked> remarks, Map<String, String> files, Set<String> reached,
+    List<RunInputs> inputs) {
 
   /** Before the name of a secret parameter among the facts of a run. */
   public static final String SECRET = "secret ";
@@ -114,7 +116,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
         ended.flatMap(Entry.Ended::cause).filter(any -> !held),
         ended.flatMap(Entry.Ended::waitingFor).filter(any -> !held), ended.map(Entry.Ended::options).orElse(List.of()),
         run.wayBack(), run.finalized(), run.inherited(), run.accepted(), run.remarks(), run.files(),
-        run.changedNodes(Place.ROOT));
+        run.changedNodes(Place.ROOT), processes.inputs);
   }
 
   public RunSummary summary() {
@@ -165,7 +167,8 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
 
   /** The secret parameters that were given on the command line: who goes on has to give them again. */
   public List<String> secrets() {
-    return List.copyOf(Entry.Opened.under(SECRET, opened.facts()).keySet());
+    return inputs.stream().flatMap(given -> Entry.Opened.under(SECRET, given.facts()).keySet().stream()).distinct()
+        .toList();
   }
 
   /** What is typed to go on with it, or to end it. */
@@ -182,6 +185,11 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     return "upg " + name + " " + folder.name() + folder.storeOption() + secretOptions();
   }
 
+  /** The playbook that rolls it back, as it would be typed. */
+  public Optional<String> rollbackPlaybook() {
+    return Optional.ofNullable(inputs.getLast().facts().get(WayBack.PLAYBOOK));
+  }
+
   /** For a rollback, the run that it undoes. */
   public Optional<String> rollsBack() {
     return Optional.ofNullable(opened.facts().get(WayBack.ROLLS_BACK));
@@ -194,7 +202,12 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
 
   /** Behind {@code resume} and {@code abort}, with a blank before; may be empty. */
   public String secretOptions() {
-    return secrets().isEmpty() ? "" : " --set-file FILE";
+    return secretOptions(Map.of());
+  }
+
+  /** The same once a process with these facts has begun. */
+  public String secretOptions(Map<String, String> facts) {
+    return secrets().isEmpty() && Entry.Opened.under(SECRET, facts).isEmpty() ? "" : " --set-file FILE";
   }
 
   /** Whether the cluster isn't as it should be, before or after this run: a node half done, a setting not put back. */

@@ -48,8 +48,14 @@ public sealed interface Entry {
    * A process begins to work on the run.
    *
    * @param how {@code run}, {@code resume}, {@code abort}, or {@code rollback} if it restores settings for one
+   * @param facts as in {@link Opened}: its options, which the next process starts from. Empty for the first process, and up to 0.3.0
    */
-  record Began(Instant at, String how, String user, String host, long pid) implements Entry {}
+  record Began(Instant at, String how, String user, String host, long pid,
+      Optional<Map<String, String>> facts) implements Entry {
+    public Began(Instant at, String how, String user, String host, long pid) {
+      this(at, how, user, host, pid, Optional.empty());
+    }
+  }
 
   /**
    * A person accepted that the run goes on with changed sources, inventory or parameters. What precedes this was written under the old
@@ -57,9 +63,11 @@ public sealed interface Entry {
    *
    * @param identity as in {@link Opened}: what the next process has to have
    * @param replacedFiles the old SHA-256 of each {@link FileRead file} that has changed
+   * @param facts as in the {@link Began} that follows, so that a kill can't separate them from the identity
    */
   record Revised(Instant at, Map<String, String> identity, Optional<String> secrets, Map<String, String> places,
-      List<Place> again, List<Place> unsure, List<String> replacedFiles) implements Entry {
+      List<Place> again, List<Place> unsure, List<String> replacedFiles,
+      Optional<Map<String, String>> facts) implements Entry {
     public Revised {
       identity = Collections.unmodifiableMap(new LinkedHashMap<>(identity));
       places = Collections.unmodifiableMap(new LinkedHashMap<>(places));

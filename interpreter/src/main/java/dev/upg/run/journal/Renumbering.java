@@ -157,7 +157,7 @@ public record Renumbering(Map<Place, Place> places, Collection<Place> again, Col
         new Entry.Gate(e.at(), to.apply(e.place()), e.condition(), e.meaning(), e.verdict(), e.probes());
       case Entry.Planned e -> new Entry.Planned(e.at(), to.apply(e.place()), e.nodes());
       case Entry.Revised e -> new Entry.Revised(e.at(), e.identity(), e.secrets(), e.places(), e.again(),
-          e.unsure().stream().map(to).toList(), e.replacedFiles());
+          e.unsure().stream().map(to).toList(), e.replacedFiles(), e.facts());
       default -> entry;
     };
   }

@@ -34,8 +34,8 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
    * @param playbook where it lies
    * @return empty when nothing differs
    */
-  static Optional<AcceptedChanges> of(Continuation going, Bound bound, Path playbook, Instant now,
-      AmbiguousEdits ambiguous) throws Refused, InterruptedException {
+  static Optional<AcceptedChanges> of(Continuation going, Bound bound, Map<String, String> facts, Path playbook,
+      Instant now, AmbiguousEdits ambiguous) throws Refused, InterruptedException {
     if (going.differences(bound).isEmpty()) {
       return Optional.empty();
     }
@@ -60,7 +60,7 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
     var entry = new Entry.Revised(now, RunIdentity.of(bound),
         SecretMark.of(bound, going.contents().opened().facts()).map(SecretMark::text), renumbering.written(),
         List.copyOf(renumbering.again()), List.copyOf(renumbering.unsure()),
-        List.copyOf(going.replacedFiles().values()));
+        List.copyOf(going.replacedFiles().values()), Optional.of(facts));
     var told = new ArrayList<>(removedScopes(Renumbering.revised(going.contents().entries(), entry)));
     told.addAll(shortened(lines, going.instructions().edited() == Entry.Edited.Choice.RERUN));
     return Optional.of(new AcceptedChanges(entry, new Sources(RunIdentity.files(bound)), number, told));

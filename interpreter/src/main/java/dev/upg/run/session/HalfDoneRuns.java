@@ -1,5 +1,6 @@
 package dev.upg.run.session;
 
+import dev.upg.run.history.RunInputs;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.FolderStore;
@@ -16,7 +17,7 @@ record HalfDoneRuns(RunRequest request) {
   /** Those that can be gone on with and have nodes in common with this one, the latest first. */
   List<RunRecord> find() throws IOException {
     var found = new ArrayList<>(in(new FolderStore(request.directory()))
-        .filter(record -> hasCommonNodes(record.opened())).toList());
+        .filter(record -> record.inputs().stream().anyMatch(this::hasCommonNodes)).toList());
     // Clusters that share a store may have the same paths, node names and private addresses, so only their names tell them apart.
     if (request.store().cluster().isPresent()) {
       in(request.store()).forEach(found::add);
@@ -35,7 +36,7 @@ record HalfDoneRuns(RunRequest request) {
   }
 
   /** The same address, or the same name in the same inventory: there an address may have been changed since. */
-  private boolean hasCommonNodes(Entry.Opened earlier) {
+  private boolean hasCommonNodes(RunInputs earlier) {
     var inventories = request.inventories().stream().map(request::absolute).toList();
     boolean sameInventory = Entry.Opened.under("inventory ", earlier.facts()).values().stream()
         .anyMatch(file -> inventories.contains(request.absolute(Path.of(file))));

@@ -8,6 +8,7 @@ import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -69,8 +70,12 @@ public record LaterRuns(RunRecord undone, List<RunRecord> runs) {
   }
 
   private boolean sharesNodes(RunRecord run) {
-    var own = undone.opened().identity();
-    return undone.status().nodes().stream().anyMatch(node -> RunIdentity.address(run.opened().identity(), node.name())
-        .filter(address -> RunIdentity.address(own, node.name()).equals(Optional.of(address))).isPresent());
+    return undone.status().nodes().stream()
+        .anyMatch(node -> !Collections.disjoint(addresses(run, node.name()), addresses(undone, node.name())));
+  }
+
+  /** A resume may have accepted a new node, or a new address. */
+  private static List<String> addresses(RunRecord run, String node) {
+    return run.inputs().stream().flatMap(inputs -> RunIdentity.address(inputs.identity(), node).stream()).toList();
   }
 }

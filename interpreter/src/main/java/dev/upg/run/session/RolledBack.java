@@ -34,12 +34,18 @@ import java.util.stream.Collectors;
  * @param run as an abort would continue it
  * @param bound its own playbook, which restores its settings
  * @param playbook where that lies
+ * @param options those that it is bound with, as {@link RunRequest#facts}
  */
-public record RolledBack(Continuation run, Bound bound, Path playbook) {
+public record RolledBack(Continuation run, Bound bound, Path playbook, Map<String, String> options) {
   /** In the run's folder: a line for each node that a rollback has returned, with that rollback's name before it. */
   private static final String FILE = "rolled-back";
   /** It holds the new release, whatever the playbook. */
   private static final String ARCHIVE = "archive";
+
+  /** With the options of the run's latest process. */
+  public RolledBack(Continuation run, Bound bound, Path playbook) {
+    this(run, bound, playbook, run.record().inputs().getLast().facts());
+  }
 
   /** Those of a run's parameters that its rollback gets, unless they are replaced. */
   public static Map<String, Object> inherited(Map<String, Object> parameters, CheckedProgram rollback) {
@@ -74,8 +80,8 @@ public record RolledBack(Continuation run, Bound bound, Path playbook) {
 
   /** What a rollback records of it. */
   Map<String, String> facts() {
-    var facts = new LinkedHashMap<>(run.contents().opened().facts());
-    facts.keySet().removeIf(fact -> !fact.startsWith(RunRecord.SECRET));
+    var facts = new LinkedHashMap<String, String>();
+    run.record().secrets().forEach(secret -> facts.put(RunRecord.SECRET + secret, "given"));
     facts.put(WayBack.ROLLS_BACK, name());
     var settings = run.record().scopes();
     for (int i = 0; i < settings.size(); i++) {
@@ -97,8 +103,8 @@ public record RolledBack(Continuation run, Bound bound, Path playbook) {
     if (!now.record().state().canGoOn()) {
       return Optional.empty();
     }
-    try (var journal = RunJournal.resume(now, now.folder().resume(now.contents()),
-        AcceptedChanges.of(now, bound, playbook, clock.now(), ambiguous), Function.identity())) {
+    try (var journal = RunJournal.resume(now, now.folder().resume(now.contents()), options,
+        AcceptedChanges.of(now, bound, options, playbook, clock.now(), ambiguous), Function.identity())) {
       journal.began(clock.now());
       var execution = abort.apply(now.inOrder(bound), journal.recording());
       journal.recording().journal().keep(execution.ended(execution.execute()));

@@ -78,7 +78,7 @@ public final class RunIdentity {
         return name + " is new";
       }
       if (!now.containsKey(name)) {
-        return name + " was removed";
+        return name + " was removed" + (name.startsWith("parameter ") ? "; it was `" + before.get(name) + "`" : "");
       }
       if (name.startsWith(FILE)) {
         var file = name.substring(FILE.length());

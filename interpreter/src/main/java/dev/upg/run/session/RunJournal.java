@@ -1,8 +1,8 @@
 package dev.upg.run.session;
 
 import dev.upg.run.bind.Bound;
-import dev.upg.run.execute.GroupLoops;
 import dev.upg.run.eval.InnerLoops;
+import dev.upg.run.execute.GroupLoops;
 import dev.upg.run.history.History;
 import dev.upg.run.history.RemainingNodes;
 import dev.upg.run.history.RunRecord;
@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -29,11 +30,12 @@ import java.util.function.Function;
  * The journal that this process writes, of a new run or of one that it goes on with.
  *
  * @param how see {@link Entry.Began}
+ * @param facts likewise
  * @param accepted what a person accepted for this process
  * @param earlier what the run had come to before this process
  */
 record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String how,
-    Optional<AcceptedChanges> accepted, RunRecord earlier) implements AutoCloseable {
+    Optional<Map<String, String>> facts, Optional<AcceptedChanges> accepted, RunRecord earlier) implements AutoCloseable {
   static RunJournal begin(RunRequest request, Function<Journal, Journal> writer, Instant now) throws IOException {
     var bound = request.bound();
     var folder = request.isReadOnly()
@@ -61,7 +63,7 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
                 false),
             List.of(),
             selector(folder), record.secretOptions()),
-        "run", Optional.empty(), record);
+        "run", Optional.empty(), Optional.empty(), record);
   }
 
   /** Stands in for the name of a cluster that has none. */
@@ -73,8 +75,8 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
         + ")";
   }
 
-  static RunJournal resume(Continuation continuation, OpenJournal file, Optional<AcceptedChanges> accepted,
-      Function<Journal, Journal> writer) {
+  static RunJournal resume(Continuation continuation, OpenJournal file, Map<String, String> facts,
+      Optional<AcceptedChanges> accepted, Function<Journal, Journal> writer) {
     var folder = continuation.folder();
     var recorded = continuation.contents().entries();
     var entries = accepted.map(changes -> Renumbering.revised(recorded, changes.entry())).orElse(recorded);
@@ -86,8 +88,8 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
         new Recording(writer.apply(file), History.of(entries, continuation.instructions().rerun()),
             folder.name() + "-" + process, continuation.instructions(),
             accepted.map(AcceptedChanges::lines).orElse(List.of()), selector(folder),
-            continuation.record().secretOptions()),
-        continuation.how(), accepted, continuation.record());
+            continuation.record().secretOptions(facts)),
+        continuation.how(), Optional.of(facts), accepted, continuation.record());
   }
 
   private static String selector(RunFiles run) {
@@ -102,7 +104,7 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
     }
     recording.journal()
         .keep(new Entry.Began(now, how, System.getProperty("user.name"), ThisProcess.machine(), ProcessHandle.current()
-            .pid()));
+            .pid(), facts));
   }
 
   /** Nothing was run: a run that is only begun now never was. */

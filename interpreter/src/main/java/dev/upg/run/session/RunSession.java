@@ -217,7 +217,7 @@ public final class RunSession {
       requireApproval("The journal in the store may be incomplete", fencing.missingEntries().stream().toList(),
           "A failover or a restored backup can cause this, and completed commands may run again.\n"
               + "upg: Check the nodes, then continue anyway with `--accept-changes`.");
-      return RunJournal.resume(now, journal.file(), accepted(now), writer);
+      return RunJournal.resume(now, journal.file(), request.facts(), accepted(now), writer);
     } catch (Throwable e) {
       hold.endUnused(journal.earlier(), Set.of());
       throw e;
@@ -321,11 +321,12 @@ public final class RunSession {
     }
     var run = continuation.get();
     var accepted = accepted(run);
-    return RunJournal.resume(run, run.folder().resume(run.contents()), accepted, writer);
+    return RunJournal.resume(run, run.folder().resume(run.contents()), request.facts(), accepted, writer);
   }
 
   private Optional<AcceptedChanges> accepted(Continuation run) throws Refused, InterruptedException {
-    return AcceptedChanges.of(run, bound, request.directory().resolve(request.playbook()), clock.now(), ambiguous);
+    return AcceptedChanges.of(run, bound, request.facts(), request.directory().resolve(request.playbook()), clock.now(),
+        ambiguous);
   }
 
   /** Of files whose changes are accepted, the run itself tells each changed statement. */

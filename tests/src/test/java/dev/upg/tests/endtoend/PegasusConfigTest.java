@@ -105,7 +105,7 @@ final class PegasusConfigTest extends PegasusAdvice {
     var resumed = succeeds(upg("resume", "--accept-changes", "--set", "config=" + each()));
     assertTrue(resumed.contains("differs from the given file on " + NODE + "."), resumed);
     assertRuns("replica-3", "2.5.0", GOOD);
-    succeeds(upg("rollback", "--yes", "--accept-changes"));
+    succeeds(upg("rollback", "--yes"));
     assertRuns(NODE, "2.4.0", "");
     assertRuns("replica-3", "2.4.0", "");
   }

@@ -122,7 +122,7 @@ final class EditedRun {
     var found = new Revision(programs.getLast(), now, Set.of(), number).renumbering(entries,
         earlier -> Optional.of(new Revision(programs.get(earlier - 1), now, Set.of(), number)));
     var revised = new Entry.Revised(Instant.EPOCH, Map.of(), Optional.empty(), found.written(),
-        List.copyOf(found.again()), List.copyOf(found.unsure()), List.of());
+        List.copyOf(found.again()), List.copyOf(found.unsure()), List.of(), Optional.empty());
     var current = Renumbering.revised(entries, revised);
     entries.clear();
     entries.addAll(current);
