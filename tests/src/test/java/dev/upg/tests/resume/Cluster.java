@@ -28,6 +28,10 @@ final class Cluster {
   final Log log = new Log();
   /** The commands that fail until the cause is fixed. */
   final Set<String> failing = new HashSet<>();
+  /** The commands that this process has sent with the uncorrected parameter. */
+  final Set<String> sentWithOldFlag = new TreeSet<>();
+  /** The stops that hit a running server. */
+  final Set<Request> outages = new HashSet<>();
   String leader;
   String login = "alice";
   boolean unhealthy;
@@ -134,6 +138,12 @@ final class Cluster {
         node.upgrade();
         justStarted.add(node.name);
       }
+      case "revert" -> {
+        node.stopped = false;
+        node.crashed = nextStartFails;
+        nextStartFails = false;
+        node.upgraded = false;
+      }
       case "undo" -> {
         node.stopped = false;
         node.crashed = false;
@@ -159,6 +169,9 @@ final class Cluster {
   }
 
   private void stop(Node node) {
+    if (node.isUp()) {
+      outages.add(log.requests().getLast());
+    }
     node.stopped = true;
     if (leader.equals(node.name)) {
       elect();

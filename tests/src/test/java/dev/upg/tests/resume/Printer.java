@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  */
 final class Printer {
   static final int WAIT_SECONDS = 20;
+  /** The values of the parameter {@code flag}, before and after its correction. */
+  static final String OLD_FLAG = "--typo";
+  static final String NEW_FLAG = "--corrected";
   static final String LEADER_LAST = "the leader must be last";
   private static final String TIMEOUT = " every 5s timeout " + WAIT_SECONDS + "s";
 
@@ -125,6 +128,7 @@ final class Printer {
     return "playbook \"Generated\"\n" + (text.contains("ops.") ? "use \"./ops.upg\" as ops\n" : "")
         + (playbook.has(Statement.Kind.UPLOAD) ? "use package\nparam archive: path\n" : "")
         + (playbook.has(Option.SECRET) && !hasSet ? "param password: secret\n" : "")
+        + "param flag: string = \"" + OLD_FLAG + "\"\n"
         + "inventory { group kv { nodes 3..; zone: string } }\n" + text;
   }
 
@@ -197,7 +201,7 @@ final class Printer {
     var command = "remote " + node + (it.has(Option.SECRET) ? " env { PASSWORD: password }" : "")
         + (it.has(Option.CLAUSES) ? " as \"kv\" in \"/srv\"" : "") + onResume(it) + " \""
         + (isEdited(it, Change.Kind.COMMAND_PREFIXED) ? "nice " : "") + "kv work " + key
-        + (edits.stream().anyMatch(edit -> edit.kind() == Change.Kind.COMMANDS_REPLACED) ? " --new" : "") + "\"";
+        + (edits.stream().anyMatch(edit -> edit.kind() == Change.Kind.COMMANDS_REPLACED) ? " --new" : "") + " ${flag}\"";
     var own = it.has(Option.READS_OUTPUT)
         ? List.of("let output" + it.id() + " = " + command, "say \"${output" + it.id() + ".stdout.size()}\"")
         : List.of(command);

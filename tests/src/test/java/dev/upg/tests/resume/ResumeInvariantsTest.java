@@ -68,8 +68,11 @@ final class ResumeInvariantsTest {
     var stories = new Stories(random, playbook, undisturbed, changes);
     for (int scenario = first; scenario < end; scenario++) {
       var story = scenario == first ? undisturbed : stories.next();
-      if (scenario >= FIRST && isSelected(new Scenario(playbook, story))) {
-        var result = scenario == first ? plain : Trial.play(upg, new Scenario(playbook, story));
+      for (var variant : Variants.of(story, new SplittableRandom(Seed.VALUE * 1_000_033 + scenario))) {
+        if (scenario < FIRST || !isSelected(new Scenario(playbook, variant))) {
+          continue;
+        }
+        var result = variant.equals(undisturbed) ? plain : Trial.play(upg, new Scenario(playbook, variant));
         if (result.violation().filter(violation -> RULE.matcher(violation.rule()).find()).isPresent()) {
           findings.add(result, "-Dseed=%d -Dresume.first=%d -Dresume.scenarios=1"
               .formatted(Seed.VALUE, scenario));

@@ -51,8 +51,8 @@ record ScriptedHost(Cluster cluster, Node node, Invocation invocation, Clock clo
         throw new UncheckedIOException(e);
       }
     }
-    var all = ShellWords.of(command.text());
-    var words = all.stream().filter(word -> !word.equals("nice") && !word.equals("--new")).toList();
+    var all = ShellWords.of(command.text()).stream().filter(word -> !word.equals(Printer.OLD_FLAG)).toList();
+    var words = all.stream().filter(word -> !List.of("nice", "--new", Printer.NEW_FLAG).contains(word)).toList();
     return new Words(words.get(1), words.size() > 2 ? words.get(2) : "",
         command.stdin().orElse(words.size() > 3 ? words.get(3) : clauses(command)),
         words.size() < all.size());
@@ -74,6 +74,9 @@ record ScriptedHost(Cluster cluster, Node node, Invocation invocation, Clock clo
     var job = command.job().map(this::folder);
     synchronized (cluster) {
       requireAlive();
+      if (command.text().contains(Printer.OLD_FLAG)) {
+        cluster.sentWithOldFlag.add(node.name + ": " + command.text());
+      }
       if (!node.answers()) {
         cluster.record(node, words, Outcome.UNREACHABLE);
       }

@@ -18,6 +18,8 @@ final class Stories {
               Disaster.Kind.KILL_AFTER_ENTRY, Disaster.Kind.FAILED_COMMAND, Disaster.Kind.FAILED_COMMAND,
               Disaster.Kind.FAILED_COMMAND, Disaster.Kind.FAILED_START))
       .toList();
+  private static final List<Change.Kind> CHANGES = Stream.of(Change.Kind.values()).filter(kind -> !kind.isVariant())
+      .toList();
 
   private final RandomGenerator random;
   private final Playbook playbook;
@@ -87,7 +89,7 @@ final class Stories {
 
   private Change change() {
     var work = playbook.all().filter(it -> it.kind() == Statement.Kind.WORK).map(Statement::id).toList();
-    var kind = Stream.generate(() -> oneOf(List.of(Change.Kind.values()))).filter(one -> switch (one) {
+    var kind = Stream.generate(() -> oneOf(CHANGES)).filter(one -> switch (one) {
       case FILE_REPLACED -> playbook.has(Statement.Kind.UPLOAD);
       case SETTINGS_EXPIRED -> playbook.has(Statement.Kind.SCOPE);
       // Each edit costs two compilations.

@@ -86,7 +86,16 @@ record Story(int size, int leader, List<String> limit, List<Disaster> disasters,
       /** The operator starts a server that is down, with the new version. */
       STARTED_BY_HAND,
       /** The node keeps its name, and gets a machine from the old image. */
-      MACHINE_REPLACED;
+      MACHINE_REPLACED,
+      /** The operator corrects the parameter of every {@code work} command, and passes it only until upg has taken it. */
+      PARAMETER_CORRECTED,
+      /** From this round on, the operator rolls the run back. The subject selects one of {@link RollbackPlaybooks}. */
+      ROLLBACK;
+
+      /** {@link Variants} adds these to a story. */
+      boolean isVariant() {
+        return this == PARAMETER_CORRECTED || this == ROLLBACK;
+      }
 
       boolean isEdit() {
         return this == COMMAND_PREFIXED || this == COMMANDS_REPLACED || this == COMMAND_INSERTED;
@@ -98,13 +107,18 @@ record Story(int size, int leader, List<String> limit, List<Disaster> disasters,
       return kind + switch (kind) {
         case LEADER_MOVED, NODE_DOWN, NODE_DEAD, UPGRADED_BY_HAND, STARTED_BY_HAND, MACHINE_REPLACED -> " n" + subject;
         case COMMAND_PREFIXED, COMMAND_INSERTED -> " s" + subject;
-        case INVENTORY_REVERSED, FILE_REPLACED, OTHER_LOGIN, SETTINGS_EXPIRED, COMMANDS_REPLACED -> "";
+        case INVENTORY_REVERSED, FILE_REPLACED, OTHER_LOGIN, SETTINGS_EXPIRED, COMMANDS_REPLACED, PARAMETER_CORRECTED -> "";
+        case ROLLBACK -> " " + subject;
       };
     }
   }
 
   List<String> nodes() {
     return IntStream.rangeClosed(1, size).mapToObj(number -> "n" + number).toList();
+  }
+
+  boolean has(Change.Kind kind) {
+    return rounds.stream().flatMap(round -> round.changes.stream()).anyMatch(change -> change.kind == kind);
   }
 
   boolean selects(String node) {

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 final class Trial {
   /** After the cause is fixed, the screen leads to an end in so many commands. */
   private static final int COMMANDS = 3;
+  private static final String RUN = "20260101-000000-test";
+  private static final Pattern RERUN = Pattern.compile("upg resume( --set-file FILE)? --rerun");
   private static final Pattern GIVE_UP = Pattern.compile("--give-up (\\S+)");
   /** Longer than a suspension, so time never goes back. */
   private static final Duration BETWEEN_COMMANDS = Duration.ofHours(2);
@@ -34,7 +36,9 @@ final class Trial {
   private final Cluster cluster;
   private final Oracle oracle;
   private final Map<String, ByteArrayOutputStream> files = MemoryStore.empty();
-  private final Map<String, Object> parameters = new HashMap<>();
+  private final Map<String, ByteArrayOutputStream> rollbackFiles = MemoryStore.empty();
+  private final Correction correction = new Correction();
+  private final Map<String, String> parameters = new HashMap<>();
   private final List<Change> edits = new ArrayList<>();
   private final List<String> givenUp = new ArrayList<>();
   private String text;
@@ -89,8 +93,13 @@ final class Trial {
     }
     var verb = Verb.RESUME;
     for (var round : story.rounds()) {
+      var rollback = round.changes().stream().filter(change -> change.kind() == Change.Kind.ROLLBACK).findFirst();
+      if (rollback.isPresent() && cluster.nodes().stream().noneMatch(node -> node.dead || node.machine > 0)) {
+        rollBack(round, RollbackPlaybooks.text(rollback.get().subject()));
+        return;
+      }
       if (exit.endsRun()) {
-        break;
+        continue;
       }
       if (round.fixes()) {
         fix();
@@ -100,6 +109,44 @@ final class Trial {
       exit = resumeOrAbort(verb, round.disasters());
     }
     finish(verb, exit);
+  }
+
+  private void rollBack(Story.Round round, String rollback) {
+    var judge = new RollbackOracle(cluster);
+    correction.abandon();
+    if (round.fixes()) {
+      fix();
+    }
+    reruns = false;
+    var exit = invokeRollback(rollback, judge, false, round.disasters());
+    for (int typed = 0; typed < COMMANDS && !RollbackOracle.isOver(exit); typed++) {
+      fix();
+      read(exit, Verb.ROLLBACK, typed > 0);
+      exit = invokeRollback(rollback, judge, exit.errors().contains("--accept-changes"), List.of());
+    }
+    if (!RollbackOracle.isOver(exit)) {
+      throw new Violation("no dead end: the rollback doesn't finish", exit.toString());
+    }
+  }
+
+  private Exit invokeRollback(String rollback, RollbackOracle judge, boolean acceptsChanges, List<Disaster> disasters) {
+    var line = line(Verb.ROLLBACK, acceptsChanges);
+    var invocation = begin(line, disasters);
+    var store = new RunAndRollback(new MemoryStore(RUN, files, invocation),
+        new MemoryStore("20260102-000000-back", rollbackFiles, invocation));
+    var exit = upg.rollBack(line, rollback, cluster, store, now);
+    cluster.log.note(Topic.EXIT, exit);
+    judge.check(exit);
+    correction.check(exit, cluster);
+    return exit;
+  }
+
+  private Invocation begin(CommandLine line, List<Disaster> disasters) {
+    cluster.log.note(Topic.COMMAND, line);
+    now = now.plus(BETWEEN_COMMANDS);
+    cluster.justStarted.clear();
+    cluster.sentWithOldFlag.clear();
+    return new Invocation(disasters, cluster.log);
   }
 
   private void finish(Verb wanted, Exit last) {
@@ -137,7 +184,7 @@ final class Trial {
         .forEach(givenUp::add);
     var next = screen.commands().stream().filter(line -> line.title().equals("continue")).map(Exit.Line::command)
         .findFirst().orElse("");
-    reruns = next.contains("--rerun") || (wasFixed && text.contains("upg resume --rerun"));
+    reruns = next.contains("--rerun") || (wasFixed && RERUN.matcher(text).find());
     edited = Optional.of(story.rerunsEdits() ? "rerun" : "skip").filter(any -> next.contains("--edited"))
         .or(() -> edited);
     // Without the dead node, the playbook may be unable to continue.
@@ -168,19 +215,24 @@ final class Trial {
 
   private Exit invoke(Verb verb, boolean acceptsChanges, List<Disaster> disasters) {
     var line = line(verb, acceptsChanges);
-    cluster.log.note(Topic.COMMAND, line);
-    now = now.plus(BETWEEN_COMMANDS);
-    cluster.justStarted.clear();
-    var exit = upg.execute(line, cluster, "20260101-000000-test", files, new Invocation(disasters, cluster.log), now,
-        oracle::checkPrompt);
+    var invocation = begin(line, disasters);
+    var exit = upg.execute(line, cluster, RUN, files, invocation, now, oracle::checkPrompt);
     cluster.log.note(Topic.EXIT, exit);
     oracle.check(line, exit, files.values());
+    correction.check(exit, cluster);
     return exit;
   }
 
   private CommandLine line(Verb verb, boolean acceptsChanges) {
-    return new CommandLine(verb, text, inventory, parameters, story.limit(), acceptsChanges, List.copyOf(givenUp),
-        verb == Verb.RESUME ? edited : Optional.empty(), verb == Verb.RESUME && reruns);
+    var typed = new HashMap<>(parameters);
+    if (correction.isPending()) {
+      typed.put("flag", Printer.NEW_FLAG);
+    } else if (verb == Verb.RUN && story.rerunsEdits() && story.has(Change.Kind.PARAMETER_CORRECTED)) {
+      // The other stories start with the default, so their correction adds a parameter.
+      typed.put("flag", Printer.OLD_FLAG);
+    }
+    return new CommandLine(verb, text, inventory, typed, story.limit(), acceptsChanges, List.copyOf(givenUp),
+        verb == Verb.RESUME ? edited : Optional.empty(), (verb == Verb.RESUME || verb == Verb.ROLLBACK) && reruns);
   }
 
   private void fix() {
@@ -197,6 +249,7 @@ final class Trial {
       case STARTED_BY_HAND -> !node.isUp() && !node.dead;
       case MACHINE_REPLACED -> !node.dead;
       case NODE_DOWN, NODE_DEAD -> othersAnswer && !node.dead;
+      case ROLLBACK -> false;
       default -> true;
     };
     if (!isPossible) {
@@ -223,6 +276,8 @@ final class Trial {
         node.locks.clear();
       }
       case INVENTORY_REVERSED -> inventory = List.copyOf(inventory.reversed());
+      case PARAMETER_CORRECTED -> correction.make();
+      case ROLLBACK -> throw new IllegalStateException("a rollback is a command, not a change of the cluster");
       case FILE_REPLACED -> build();
       case OTHER_LOGIN -> cluster.login = "bob";
       case SETTINGS_EXPIRED -> cluster.nodes().forEach(one -> one.settings.keySet().removeAll(one.expiring));

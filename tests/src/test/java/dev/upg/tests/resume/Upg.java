@@ -1,5 +1,13 @@
 package dev.upg.tests.resume;
 
+import dev.upg.cli.files.StoredPlaybook;
+import dev.upg.cli.options.AcceptedOptions;
+import dev.upg.cli.options.RunOptions;
+import dev.upg.cli.options.RunPolicy;
+import dev.upg.cli.options.RunTarget;
+import dev.upg.cli.options.StoredOptions;
+import dev.upg.cli.running.Rollback;
+import dev.upg.cli.terminal.Environment.Colour;
 import dev.upg.inventory.Inventory;
 import dev.upg.inventory.InventoryReader;
 import dev.upg.language.check.CheckedProgram;
@@ -10,6 +18,7 @@ import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
 import dev.upg.run.bind.Binder;
+import dev.upg.run.bind.Bound;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.Stoppable;
@@ -20,11 +29,15 @@ import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.FailurePolicy;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.history.RunRecord;
+import dev.upg.run.history.WayBack;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunKey;
+import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.FrontEnd;
+import dev.upg.run.session.LaterRuns;
+import dev.upg.run.session.RolledBack;
 import dev.upg.run.session.RunRequest;
 import dev.upg.run.session.RunResult;
 import dev.upg.run.session.RunSession;
@@ -96,35 +109,38 @@ final class Upg {
       Invocation invocation, Instant now, Consumer<Boolean> waiting) {
     var store = new MemoryStore(run, files, invocation);
     var front = new Terminal(invocation, cluster, waiting);
+    var clock = new SuspendingClock(now, invocation);
+    return process(front, store, () -> runOrContinue(line, store, front, clock));
+  }
+
+  /** Starts the rollback of a run with this playbook, or resumes it. */
+  Exit rollBack(CommandLine line, String playbook, Cluster cluster, RunAndRollback store, Instant now) {
+    var invocation = store.run().invocation();
+    var front = new Terminal(invocation, cluster, isOfGuard -> {});
+    var clock = new SuspendingClock(now, invocation);
+    return process(front, store.rollback(), () -> runRollback(line, playbook, store, front, clock));
+  }
+
+  private interface Work { Status run() throws IOException; }
+
+  private static Exit process(Terminal front, MemoryStore run, Work work) {
     Status status;
     try {
-      status = execute(line, cluster, store, front, new SuspendingClock(now, invocation));
+      status = work.run();
     } catch (IOException | RuntimeException e) {
       front.error(e + " " + Stream.of(e.getStackTrace()).limit(6).toList());
       status = Status.CRASHED;
     }
-    boolean killed = invocation.isKilled();
-    invocation.exit();
-    return killed
-        ? afterKill(store)
-        : new Exit(front.sawBug ? Status.CRASHED : status, false, String.join("; ", front.errors),
-            lines(front.commands));
+    boolean killed = front.invocation.isKilled();
+    front.invocation.exit();
+    if (killed) {
+      return run.exists(RunFiles.JOURNAL) ? afterKill(run) : new Exit(Status.KILLED, true, "", List.of());
+    }
+    return new Exit(front.sawBug ? Status.CRASHED : status, false, String.join("; ", front.errors),
+        lines(front.commands));
   }
 
-  private Status execute(CommandLine line, Cluster cluster, MemoryStore store, Terminal front, Clock clock)
-      throws IOException {
-    check(line.playbook()).ifPresent(errors -> {
-      throw new AssertionError("A generated playbook doesn't compile:\n" + line.playbook() + errors);
-    });
-
-    var diagnostics = new Diagnostics();
-    var bound = Binder.bind(programs.get(line.playbook()),
-        inventories.computeIfAbsent(line.inventory(), this::inventory),
-        line.parameters(), line.limit(), diagnostics);
-    if (bound.isEmpty()) {
-      front.show(diagnostics.sorted());
-      return Status.REFUSED;
-    }
+  private Status runOrContinue(CommandLine line, MemoryStore store, Terminal front, Clock clock) throws IOException {
     var continuation = line.verb() == CommandLine.Verb.RUN
         ? Optional.<Continuation>empty()
         : Optional
@@ -133,10 +149,91 @@ final class Upg {
                     line.edited().map(choice -> Entry.Edited.Choice.valueOf(choice.toUpperCase(Locale.ROOT)))
                         .orElse(Entry.Edited.Choice.DEFAULT),
                     line.givenUp().stream().collect(Collectors.toMap(node -> node, node -> "dead"))));
-    var request = new RunRequest(bound.get(), directory, PLAYBOOK, List.of(Path.of("hosts.ini")),
-        Map.of("title", "Generated", RunKey.ROUNDS, "1"), Optional.empty(), Optional.empty(), List.of(), continuation,
-        Optional.empty(), store, Optional.empty());
-    var hosts = new Hosts(cluster, store.invocation(), clock);
+    var options = options(line, continuation);
+    var bound = bind(line.playbook(), line, Map.copyOf(options.settings()), line.limit(), front);
+    if (bound.isEmpty()) {
+      return Status.REFUSED;
+    }
+    return session(request(bound.get(), options, continuation, store, Optional.empty()), front, clock);
+  }
+
+  /** The steps of {@link Rollback}, without its plan and its question. */
+  private Status runRollback(CommandLine line, String playbook, RunAndRollback store, Terminal front, Clock clock)
+      throws IOException {
+    var own = store.rollback().exists(RunFiles.JOURNAL)
+        ? Optional.of(Continuation.of(store.rollback(), false, line.acceptsChanges(), line.reruns()))
+        : Optional.<Continuation>empty();
+    var run = Continuation.of(store.run(), true, line.acceptsChanges() || own.isPresent(), false);
+    var options = options(line, Optional.of(run));
+    Map<String, Object> parameters = Map.copyOf(options.settings());
+    var upgrade = bind(StoredPlaybook.of(run).orElseThrow().playbook().text(), line, parameters, line.limit(), front)
+        .orElseThrow();
+    if (own.isEmpty() && RolledBack.isUnsettled(run.record())) {
+      var status = session(request(upgrade, options, Optional.of(run.restoring()), store, Optional.empty()), front,
+          clock);
+      if (status == Status.REFUSED || status == Status.HELD || front.invocation.isKilled()) {
+        return status;
+      }
+      run = run.readAgain();
+    }
+    var refusal = own.isPresent() ? Optional.<String>empty() : Rollback.refusal(run.record());
+    if (refusal.isPresent()) {
+      front.error(refusal.get());
+      return Status.REFUSED;
+    }
+    var nodes = own.isPresent()
+        ? options(line, own).limit()
+        : List.copyOf(run.record().wayBack().orElseThrow().nodes().keySet());
+    var later = LaterRuns.of(run.record(), store, own.map(Continuation::folder));
+    var bound = bind(playbook, line, RolledBack.inherited(parameters, program(playbook)), nodes, front).orElseThrow()
+        .undoing(Bound.Undone.of(nodes, nodes, later.mayBeDown()).withDown(later.unchecked()));
+    return session(request(bound, options.rollingBack(PLAYBOOK, Map.of(), nodes, Map.of(), options.policy()), own, store,
+        Optional.of(new RolledBack(run, upgrade, directory.resolve(PLAYBOOK)))), front, clock);
+  }
+
+  /** What is typed, and what the run has recorded. */
+  private RunOptions options(CommandLine line, Optional<Continuation> continuation) {
+    var typed = new RunOptions(PLAYBOOK, List.of(Path.of("hosts.ini")), Map.of(), line.parameters(), Optional.empty(),
+        line.limit(), Map.of(), Optional.empty(),
+        new RunOptions.Access(Optional.empty(), Optional.empty(), List.of(), false, false), Map.of(),
+        RunPolicy.looking(RunOptions.Format.text, 0, Colour.never));
+    return continuation
+        .map(run -> StoredOptions.options(new AcceptedOptions(run.record()).facts(directory), Map.of(), typed))
+        .orElse(typed);
+  }
+
+  private CheckedProgram program(String playbook) {
+    check(playbook).ifPresent(errors -> {
+      throw new AssertionError("A generated playbook doesn't compile:\n" + playbook + errors);
+    });
+    return programs.get(playbook);
+  }
+
+  private Optional<Bound> bind(String playbook, CommandLine line, Map<String, Object> parameters, List<String> limit,
+      Terminal front) {
+    var diagnostics = new Diagnostics();
+    var bound = Binder.bind(program(playbook), inventories.computeIfAbsent(line.inventory(), this::inventory),
+        parameters, limit, diagnostics);
+    if (bound.isEmpty()) {
+      front.show(diagnostics.sorted());
+    }
+    return bound;
+  }
+
+  private RunRequest request(Bound bound, RunOptions options, Optional<Continuation> continuation, RunStore store,
+      Optional<RolledBack> undone) {
+    var facts = StoredOptions.facts(options, bound,
+        new RunTarget(Optional.empty(), Map.of(), Optional.empty(), Optional.empty(), List::of, List::of));
+    facts.put(RunKey.ROUNDS, "1");
+    if (undone.isEmpty()) {
+      facts.put(WayBack.PLAYBOOK, "rollback.upg");
+    }
+    return new RunRequest(bound, directory, PLAYBOOK, options.inventories(), facts, Optional.empty(), Optional.empty(),
+        List.of(), continuation, Optional.empty(), store, undone);
+  }
+
+  private static Status session(RunRequest request, Terminal front, Clock clock) {
+    var hosts = new Hosts(front.cluster, front.invocation, clock);
     var result = new RunSession(request, NATIVES, () -> hosts, file -> file, clock, front).execute();
     return result == RunResult.PARTLY_RESTORED ? Status.ABORTED : Status.valueOf(result.name());
   }
