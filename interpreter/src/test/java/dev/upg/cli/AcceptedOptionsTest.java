@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.upg.Gate;
+import dev.upg.Thorough;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.RunFolder;
@@ -67,6 +68,7 @@ final class AcceptedOptionsTest extends CommandsInFolder {
   }
 
   @Test
+  @Thorough
   void aRollbackOfASavedPlanInheritsWhatWasAdded() throws IOException {
     upg(0, session, "plan up.upg -i hosts.ini --set build=typo --out up.upgplan");
     upg(3, session, "run up.upgplan");
@@ -75,6 +77,7 @@ final class AcceptedOptionsTest extends CommandsInFolder {
   }
 
   @Test
+  @Thorough
   void anAutomaticRollbackAndItsResumesHaveTheCorrections() throws IOException {
     write("broken-back", "");
     upg(3, session, TYPO);
@@ -94,6 +97,7 @@ final class AcceptedOptionsTest extends CommandsInFolder {
   }
 
   @Test
+  @Thorough
   void aRollbackIsResumedWithItsOwnGroupAndFile() throws IOException {
     write("broken-back", "");
     upg(3, session, RUN);
@@ -116,6 +120,7 @@ final class AcceptedOptionsTest extends CommandsInFolder {
   }
 
   @Test
+  @Thorough
   void aSecretIsAskedForAgainAndTemporaryFilesMayGo() throws IOException {
     upg(3, session, RUN);
     assertSays("upg resume --set-file FILE", upg(3, session, "resume --set token=sesame --accept-changes"));
@@ -159,6 +164,7 @@ final class AcceptedOptionsTest extends CommandsInFolder {
   }
 
   @Test
+  @Thorough
   void anAmbiguousListOfAnEarlierReleaseIsNotGuessed() throws IOException {
     upg(3, session, RUN);
     upg(3, session, "resume --set tags=a,b --accept-changes");
@@ -169,6 +175,7 @@ final class AcceptedOptionsTest extends CommandsInFolder {
   }
 
   @Test
+  @Thorough
   void aRollbackThatAnEditHasNamedIsUsed() throws IOException {
     write("up.upg", PLAYBOOK.replace("TITLE", "up").replace("back.upg", "bakc.upg"));
     assertSays("doesn't exist", upg(3, session, RUN));
@@ -193,7 +200,7 @@ final class AcceptedOptionsTest extends CommandsInFolder {
   }
 
   @Test
-  @Gate
+  @Thorough
   void aRetriedJobGetsWhatItDoesNotSetItself() throws IOException {
     session.with("UPG_STORE", PostgresServer.shared().newDatabase().url());
     var job = RUN + " --cluster a --rollout 7";

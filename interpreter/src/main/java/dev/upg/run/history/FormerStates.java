@@ -11,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Follows what the nodes ran before the run, and what keeps them from returning to it. */
 final class FormerStates {
@@ -49,9 +51,12 @@ final class FormerStates {
   }
 
   Optional<WayBack> wayBack(List<NodeState> nodes, List<ChangeAttempt> attempts) {
+    // A node's own changes are only those of its turns.
+    var takenDown = attempts.stream().filter(attempt -> attempt.wasSent() && attempt.intent.meaning().takesDown())
+        .flatMap(attempt -> attempt.intent.target().or(attempt.intent::node).stream()).collect(Collectors.toSet());
     var changed = new LinkedHashMap<String, Map<String, String>>();
     nodes.stream().filter(node -> node.status().state() != State.NOT_TOUCHED && !node.status().unchanged())
-        .filter(node -> !node.isGivenUp() && (node.status().state() == State.MAY_BE_DOWN || isWorkedOn(node)))
+        .filter(node -> !node.isGivenUp() && (node.status().state() == State.MAY_BE_DOWN || isWorkedOn(node, takenDown)))
         .sorted(Comparator.comparing(node -> node.status().state() != State.MAY_BE_DOWN))
         .forEach(node -> changed.put(node.name(), Map.copyOf(parameters.getOrDefault(node.name(), Map.of()))));
     var obstacle = finalized(attempts).map(what -> "the run " + what)
@@ -74,8 +79,8 @@ final class FormerStates {
   }
 
   /** If the playbook reports versions, a node without one has only served other work, such as a snapshot. */
-  private boolean isWorkedOn(NodeState node) {
-    return parameters.containsKey(node.name()) || (parameters.isEmpty()
-        && node.changes().stream().anyMatch(change -> change.intent().meaning().mayTakeDown()));
+  private boolean isWorkedOn(NodeState node, Set<String> takenDown) {
+    return parameters.containsKey(node.name()) || (parameters.isEmpty() && (takenDown.contains(node.name())
+        || node.changes().stream().anyMatch(change -> change.intent().meaning().mayTakeDown())));
   }
 }
