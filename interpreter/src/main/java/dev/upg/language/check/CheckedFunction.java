@@ -3,8 +3,8 @@ package dev.upg.language.check;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Parameter;
 import dev.upg.language.type.Signature;
-
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A function, scope or record that can be called.
@@ -19,6 +19,18 @@ public record CheckedFunction(Signature signature, Declaration declaration, Chec
 
   public Marks marks() {
     return module.marks(this);
+  }
+
+  /** Whether a name in its marks stands for that function: one of its file, or of a module that the file uses. */
+  public boolean refersTo(String name, CheckedFunction other) {
+    return Stream.concat(Stream.of(module, module.host()), module.uses().values().stream())
+        .flatMap(visible -> visible.function(name).stream())
+        .anyMatch(named -> named.equals(other) || named.isSuppliedBy(other));
+  }
+
+  private boolean isSuppliedBy(CheckedFunction other) {
+    var supplied = module.bound().get(this);
+    return supplied != null && supplied.function().equals(other);
   }
 
   /** There is one of each: to compare what is in it would read the bodies of a library's functions. */

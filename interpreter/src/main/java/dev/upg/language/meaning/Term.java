@@ -2,6 +2,7 @@ package dev.upg.language.meaning;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.Mark;
 import dev.upg.language.check.Marks;
 import dev.upg.language.check.ModuleCache;
 import dev.upg.language.command.Invocation;
@@ -121,6 +122,12 @@ public final class Term {
   /** The marks of the function that this calls. */
   public Marks marks() {
     return called().map(CheckedFunction::marks).orElse(Marks.NONE);
+  }
+
+  /** Whether such a mark of the function that this calls names the function of the other call. */
+  public boolean names(Mark.Kind kind, Term other) {
+    return marks().get(kind).stream().flatMap(mark -> mark.words().stream())
+        .anyMatch(name -> other.calls(named -> called().orElseThrow().refersTo(name, named)));
   }
 
   /** The declaration of the user's function or scope that this calls. */

@@ -7,6 +7,7 @@ import dev.upg.language.check.Marks;
 import dev.upg.language.check.ModuleCache;
 import dev.upg.language.command.CommandTable;
 import dev.upg.language.command.CommandText;
+import dev.upg.language.meaning.Availability;
 import dev.upg.language.meaning.Bodies;
 import dev.upg.language.meaning.Gate;
 import dev.upg.language.meaning.Term;
@@ -108,7 +109,7 @@ public final class Functions {
 
     var marker = new Expression.NoneLiteral(body.span());
     var paths = new HealthPaths(this, module, any -> true);
-    var dirty = paths.follow(statements, new Health(null, null, marker, null)).completed()
+    var dirty = paths.follow(statements, new Health(null, null, marker, null, Availability.UP)).completed()
         .reduce(paths::join);
 
     var looking = new Looking(this, module);

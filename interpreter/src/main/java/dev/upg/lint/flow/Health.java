@@ -1,5 +1,6 @@
 package dev.upg.lint.flow;
 
+import dev.upg.language.meaning.Availability;
 import dev.upg.language.meaning.Gate;
 import dev.upg.language.tree.Expression;
 
@@ -10,18 +11,24 @@ import dev.upg.language.tree.Expression;
  * @param nodeOnly the same, when since then only the node was asked
  * @param earlier what an earlier round of the loop left down
  * @param earlierNodeOnly what an earlier round asked only the node about
+ * @param server whether the server of {@code down} has been started again
  */
-public record Health(Expression down, Expression nodeOnly, Expression earlier, Expression earlierNodeOnly) {
-  public static final Health WHOLE = new Health(null, null, null, null);
+public record Health(Expression down, Expression nodeOnly, Expression earlier, Expression earlierNodeOnly,
+    Availability server) {
+  public static final Health WHOLE = new Health(null, null, null, null, Availability.UP);
 
   Health disrupted(Expression by) {
-    return new Health(down == null ? by : down, nodeOnly, earlier, earlierNodeOnly);
+    return new Health(down == null ? by : down, nodeOnly, earlier, earlierNodeOnly, server);
+  }
+
+  Health after(Availability.Transition change) {
+    return down == null ? this : new Health(down, nodeOnly, earlier, earlierNodeOnly, server.after(change));
   }
 
   Health passed(Gate gate) {
     return switch (gate) {
       case NONE -> this;
-      case NODE -> new Health(null, either(nodeOnly, down), null, either(earlierNodeOnly, earlier));
+      case NODE -> new Health(null, either(nodeOnly, down), null, either(earlierNodeOnly, earlier), Availability.UP);
       case CLUSTER -> WHOLE;
     };
   }
@@ -29,17 +36,19 @@ public record Health(Expression down, Expression nodeOnly, Expression earlier, E
   /** After a check that says one thing about this round's node, and another about the earlier ones. */
   Health passed(Gate current, Gate previous) {
     return new Health(passed(current).down, passed(current).nodeOnly, passed(previous).earlier,
-        passed(previous).earlierNodeOnly);
+        passed(previous).earlierNodeOnly, passed(current).server);
   }
 
   /** As the next round of a loop finds it. */
   public Health nextRound() {
-    return new Health(null, null, either(earlier, down), either(earlierNodeOnly, nodeOnly));
+    return new Health(null, null, either(earlier, down), either(earlierNodeOnly, nodeOnly), Availability.UP);
   }
 
+  /** A start on either path counts: the other may have found the server running. */
   Health join(Health other) {
+    boolean isOtherFurther = down == null || (server == Availability.STOPPED && other.down != null);
     return new Health(either(down, other.down), either(nodeOnly, other.nodeOnly), either(earlier, other.earlier),
-        either(earlierNodeOnly, other.earlierNodeOnly));
+        either(earlierNodeOnly, other.earlierNodeOnly), isOtherFurther ? other.server : server);
   }
 
   private static Expression either(Expression one, Expression other) {

@@ -4,6 +4,9 @@ import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.Mark;
 import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.Invocation;
+import dev.upg.language.meaning.Availability;
+import dev.upg.language.meaning.Availability.Proof;
+import dev.upg.language.meaning.Availability.Transition;
 import dev.upg.language.meaning.Bodies;
 import dev.upg.language.meaning.Checks;
 import dev.upg.language.meaning.Gate;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** What goes down, and which gates find it healthy again. What happens in the user's own functions is attributed to the outermost call. */
 public final class HealthPaths implements Paths<Health> {
@@ -158,9 +162,25 @@ public final class HealthPaths implements Paths<Health> {
     if (gate == Gate.NONE || rounds.isEmpty()) {
       return before.passed(gate);
     }
-    return before.passed(
-        before.down() == null || rounds.get().clears(check, wanted, before.down(), false) ? gate : Gate.NONE,
+    boolean isUp = before.down() == null
+        || (canShowUp(check, before.server()) && rounds.get().clears(check, wanted, before.down(), false));
+    return before.passed(isUp ? gate : Gate.NONE,
         before.earlier() == null || rounds.get().clears(check, wanted, before.earlier(), true) ? gate : Gate.NONE);
+  }
+
+  /** Lint has judged the form of the check already, so each counts as much as a wait. */
+  private static boolean canShowUp(Term check, Availability server) {
+    return server.isUpAfter(Proof.WAIT) || (server.isUpAfter(Proof.LIBRARY_GATE)
+        && check.reaches(called -> called.module().isLibrary() && called.marks().checksHealth()));
+  }
+
+  /** Follows the stops and starts of the round's server. A supervisor may start it too, so nothing certain depends on this. */
+  private Health changed(Term change, Expression site, Supplier<Transition> classify, Health before) {
+    if (!readsMarks() || !isUsers() || !change.isChange() || before.down() == null) {
+      return before;
+    }
+    var transition = classify.get();
+    return transition == Transition.STOPS && !counts(change, site) ? before : before.after(transition);
   }
 
   private Health effect(Expression effect, Health before) {
@@ -186,6 +206,7 @@ public final class HealthPaths implements Paths<Health> {
         starts.putIfAbsent(Mark.Step.START.word(), site);
       }
     }
+    now = changed(term, site, () -> new StopsAndStarts(functions).ofCall(term), now);
     if (step.isPresent() && step.get() != Mark.Step.CHECK) {
       now = stepped(step.get(), term, now);
     } else if (!summary.disrupts()) {
@@ -241,6 +262,7 @@ public final class HealthPaths implements Paths<Health> {
       } else if (stop != null && isUsers() && counts(script, site)) {
         now = now.disrupted(stop);
       }
+      now = changed(script, site, () -> rounds.orElseThrow().transition(program), now);
       onFailure = onFailure.join(now);
       // A probe whose result isn't used is there for its exit status, unless it only prints.
       if (canFail && (commands.is(Trait.CHECKS, program) || program.isPolled()

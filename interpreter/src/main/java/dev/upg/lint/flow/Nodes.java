@@ -2,7 +2,6 @@ package dev.upg.lint.flow;
 
 import dev.upg.language.check.Mark;
 import dev.upg.language.meaning.Term;
-import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
  * @param filters the conditions that its nodes meet
  */
 public record Nodes(Declaration.Group group, List<Term> filters) {
+  private static final Set<String> LIBRARY_DOWN = Set.of("is_down", "was_down");
   private static final Pattern DOMAIN = Pattern.compile("(?i)(?<![a-z])(rack|zone|az|domain|host)s?(?![a-z])");
 
   /** Empty if the list comes from several groups, or from something unknown. */
@@ -164,9 +164,15 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
 
   /** Whether they are picked for being down already. */
   public boolean areDown() {
-    return filters.stream().anyMatch(filter -> filter.node() instanceof Expression.Unary not
-        ? Vocabulary.UP.names(filter.at(not.operand()).calledName())
-        : Vocabulary.DOWN.names(filter.calledName()));
+    return filters.stream().anyMatch(Nodes::isDown);
+  }
+
+  /** Whether a condition is true only for a server that is down. The name of a user's probe doesn't say so: {@code not up_to_date(node)}. */
+  static boolean isDown(Term condition) {
+    if (condition.node() instanceof Expression.Unary not) {
+      return condition.at(not.operand()).marks().isNodeGate();
+    }
+    return condition.calls(probe -> probe.module().isLibrary() && LIBRARY_DOWN.contains(probe.signature().name()));
   }
 
   /** The default value of a number or percentage of nodes, if the group has this size and the filters keep all of it. */

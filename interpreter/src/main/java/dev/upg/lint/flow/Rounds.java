@@ -2,6 +2,8 @@ package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.command.Invocation;
+import dev.upg.language.meaning.Availability;
+import dev.upg.language.meaning.Availability.Transition;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
@@ -23,7 +25,7 @@ public final class Rounds {
   public enum Doubt {
     /** Only commands that are known to disrupt, and checks that are known to be blind. */
     NONE,
-    /** Also what marks say about steps and checks, and which way a list of problems is tested. */
+    /** Also what marks say about steps and checks, which way a list of problems is tested, and checks of a server that nothing has started. */
     MARKS,
     /** Also checks that are probably too weak. */
     CHECKS,
@@ -76,7 +78,20 @@ public final class Rounds {
 
   /** What is wrong with the check that follows a change, if one does. */
   public Optional<Flaw> flawAfter(Expression change) {
+    if (left.server() == Availability.STOPPED && left.down().equals(change)) {
+      return Optional.of(new Flaw(loop.variable().span(), "no known start follows the stop of this node",
+          "Start the server, then check its health. If an action here starts it, mark that `## @starts`.", Doubt.MARKS));
+    }
     return Optional.ofNullable(flaws.get(change));
+  }
+
+  /** An unknown command may be the start only in a loop that has no known one. */
+  Transition transition(Invocation program) {
+    var transitions = new StopsAndStarts(functions);
+    var change = transitions.of(program);
+    return change == Transition.MAY_STOP_OR_START && transitions.starts(Term.of(loop, module))
+        ? Transition.MAY_STOP
+        : change;
   }
 
   boolean concerns(Term change) {

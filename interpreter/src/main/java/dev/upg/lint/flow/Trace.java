@@ -6,8 +6,6 @@ import dev.upg.language.check.Mark;
 import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.Invocation;
 import dev.upg.language.meaning.Bodies;
-import dev.upg.language.meaning.CheckMeaning;
-import dev.upg.language.meaning.Checks;
 import dev.upg.language.meaning.LoopActions;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.meaning.Vocabulary;
@@ -80,9 +78,7 @@ public final class Trace {
 
     /** Whether its node is picked for being down. */
     public boolean isDown() {
-      return nodes().filter(Nodes::areDown).isPresent() || conditions()
-          .anyMatch(
-              test -> Vocabulary.DOWN.names(test.calledName()) || Checks.meaning(test, true) == CheckMeaning.STOPPED);
+      return picks().anyMatch(Nodes::isDown);
     }
 
     /** Whether the other may be about this one's node. */
@@ -193,11 +189,19 @@ public final class Trace {
 
   /** Its marks of this kind that apply to its node, with those of the server that it takes down. */
   public Stream<Mark> marks(Event event, Mark.Kind kind) {
-    return Stream.concat(event.term.called().filter(function -> !Commands.describesServer(function)).stream(),
-        server(event).stream())
-        .flatMap(function -> function.marks().all().stream()).filter(mark -> mark.kind() == kind
+    return marked(event).flatMap(function -> function.marks().all().stream()).filter(mark -> mark.kind() == kind
             && (mark.groups().isEmpty()
                 || event.nodes().filter(nodes -> mark.groups().stream().anyMatch(nodes::are)).isPresent()));
+  }
+
+  /** Whether a name in those {@link #marks} stands for the function of this call. */
+  public boolean refersTo(Event event, String name, Term call) {
+    return call.calls(called -> marked(event).anyMatch(function -> function.refersTo(name, called)));
+  }
+
+  private Stream<CheckedFunction> marked(Event event) {
+    return Stream.concat(event.term.called().filter(function -> !Commands.describesServer(function)).stream(),
+        server(event).stream());
   }
 
   /** The function that describes the server which a stop or restart takes down. */

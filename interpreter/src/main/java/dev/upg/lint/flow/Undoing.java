@@ -74,7 +74,7 @@ public final class Undoing implements Paths<Map<String, Expression>> {
   public static String undo(String key) {
     return key.startsWith(COMMAND)
         ? key.substring(COMMAND.length()).replaceAll("<[\\w.]*>", "…").replaceAll("\\s+", " ")
-        : key.substring(key.indexOf('.') + 1);
+        : key.substring(key.lastIndexOf('.') + 1);
   }
 
   @Override
@@ -100,7 +100,7 @@ public final class Undoing implements Paths<Map<String, Expression>> {
     };
     var change = Term.of(call, module);
     change.called().ifPresent(function -> {
-      closes.accept(function.module().name() + "." + function.signature().name());
+      closes.accept(function.module().shownName() + "." + function.signature().name());
       functions.summary(function).closes().forEach(closes);
       opensOf(function, functions).forEach(opens);
     });
@@ -142,7 +142,7 @@ public final class Undoing implements Paths<Map<String, Expression>> {
 
   /** The keys of what a call of the function leaves set. */
   public static Set<String> opensOf(CheckedFunction function, Functions functions) {
-    return function.marks().get(Mark.Kind.UNDO).map(mark -> Set.of(function.module().name() + "." + mark.rest()))
+    return function.marks().get(Mark.Kind.UNDO).map(mark -> Set.of(function.module().shownName() + "." + mark.rest()))
         .orElseGet(() -> functions.summary(function).opens());
   }
 }

@@ -26,7 +26,7 @@ final class EarlyCalls {
     for (var event : trace.events()) {
       event.term().marks().get(Mark.Kind.AFTER).stream().flatMap(mark -> mark.words().stream())
           .forEach(name -> after(event, name,
-              other -> other.term().calledName().equals(name) && other.term().isChange(), at));
+              other -> trace.refersTo(event, name, other.term()) && other.term().isChange(), at));
       if (!roles.isEmpty() && trace.disrupts(event) && !event.is(Mark.Step.INSTALL) && !event.is(Mark.Step.START)
           && roles.stream().anyMatch(role -> has(event, role))) {
         roles.stream().takeWhile(role -> !has(event, role))

@@ -4,7 +4,6 @@ import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.meaning.Bodies;
 import dev.upg.language.meaning.Term;
-import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
@@ -55,8 +54,7 @@ final class Loops {
     if (doubt != Rounds.Doubt.NONE && at.module().isLibrary()) {
       return List.of();
     }
-    if (goDownTogether(loop, at) || (doubt == Rounds.Doubt.COMMANDS
-        && loop.where().filter(only -> Vocabulary.LEADER.names(at.term(only).calledName())).isPresent())) {
+    if (goDownTogether(loop, at)) {
       return List.of();
     }
     var counts = at.counts(new Hazard.LeavesDown()).and(at.counts(Code.NO_GATE, new Hazard.LeavesDown()));

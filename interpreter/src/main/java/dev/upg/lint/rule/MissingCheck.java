@@ -34,18 +34,23 @@ final class MissingCheck {
 
   private static void report(Mark mark, Trace.Event event, Place at) {
     var name = mark.words().getFirst();
-    var elsewhere = at.trace().before(event).filter(other -> other.term().calledName().equals(name)).findFirst();
+    var elsewhere = at.trace().before(event).filter(other -> at.trace().refersTo(event, name, other.term())).findFirst();
     var label = elsewhere.filter(Trace.Event::isScope).isPresent()
         ? "`" + name + "` isn't in effect here"
         : "no `" + name + "`" + (elsewhere.filter(other -> !event.fits(other)).isPresent() ? " for this node" : "")
             + (elsewhere.filter(event::fits).isPresent() ? " comes between the start and this" : " comes before it");
-    at.report(event.name() + " runs without a step that it needs", event.site(), label, "Call `" + name + "` first.");
+    var found = at.report(event.name() + " runs without a step that it needs", event.site(), label,
+        "Call `" + name + "` first.");
+    if (elsewhere.isEmpty()) {
+      at.trace().before(event).filter(other -> other.term().calledName().equals(name)).findFirst()
+          .ifPresent(namesake -> found.related(namesake.site(), "calls another function of that name"));
+    }
   }
 
   /** A scope must be around the step. A health check says nothing about a process that starts after it. */
   private static boolean isMet(Mark mark, Trace.Event event, Trace trace) {
     return trace.before(event)
-        .filter(other -> mark.words().stream().anyMatch(name -> name.equals(other.term().calledName())
+        .filter(other -> mark.words().stream().anyMatch(name -> trace.refersTo(event, name, other.term())
             || Mark.Step.named(name).filter(step -> trace.mayBe(other, step)).isPresent()))
         .filter(other -> !other.term().marks().checksHealth() || other.is(Mark.Step.PREFLIGHT)
             || trace.after(other).limit(event.index() - other.index() - 1)

@@ -79,7 +79,7 @@ final class StepOutOfOrder {
     var help = "Move it out of the block of `" + scope.calledName() + "`.";
     boolean drains = scope.marks().step().isPresent();
     // Before the server goes down, a check may still pass, and so may one of a node that isn't drained.
-    if (brief.filter(mark -> mark.words().contains(term.calledName())).isPresent()
+    if (scope.names(Mark.Kind.BRIEF, term)
         && Nodes.excused(term).findAny().isEmpty()
         && (drains
             ? scope.arguments().stream().skip(1)

@@ -109,8 +109,7 @@ final class WeakGate {
 
   /** If so, {@link MissingCheck} reports it. */
   private static boolean isNeeded(Term check, Foreach loop, Place at) {
-    return Children.any(loop, step -> at.term(step).marks().get(Mark.Kind.NEEDS)
-        .filter(mark -> mark.words().contains(check.calledName())).isPresent());
+    return Children.any(loop, step -> at.term(step).names(Mark.Kind.NEEDS, check));
   }
 
   private static boolean isPickedFrom(Foreach loop, Term node, Place at) {

@@ -83,6 +83,11 @@ final class OutagesTest {
   }
 
   @TestFactory
+  List<DynamicTest> names() {
+    return cases("lint/names.txt");
+  }
+
+  @TestFactory
   List<DynamicTest> data() {
     return cases("lint/data.txt");
   }
