@@ -144,7 +144,7 @@ public final class IdleMembers {
   private boolean isUnused(CheckedFunction function, Declaration declaration, CheckedModule file) {
     boolean isPassedOn = !(declaration instanceof Declaration.Export) && file.passesOn(function);
     return function.signature().kind() != Signature.Kind.RECORD && !called.contains(function) && !isPassedOn
-        && !function.marks().has(Mark.Kind.STATUS) && file.implemented().stream()
+        && !function.marks().isCalledAtEnd() && file.implemented().stream()
             .flatMap(binding -> binding.bound().values().stream())
             .noneMatch(bound -> bound.function().equals(function));
   }

@@ -3,6 +3,7 @@ package dev.upg.language.check;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.type.Signature;
+import dev.upg.language.type.Type.NodeWith;
 import dev.upg.language.type.Type.RecordOf;
 import dev.upg.language.type.Type.Simple;
 import dev.upg.language.value.Quantities;
@@ -26,7 +27,7 @@ record MarkArguments(CheckedFunction function, Marks written) {
 
   private static Form form(Mark.Kind kind) {
     return switch (kind) {
-      case DISRUPTS, STARTS, DRAINS, FINALIZES, DESTROYS, CLUSTER, HARMFUL, DUE, SHARDED, STATUS, ADDED, INTERNAL ->
+      case DISRUPTS, STARTS, DRAINS, PREPARES, FINALIZES, DESTROYS, CLUSTER, HARMFUL, DUE, SHARDED, DOWN, STATUS, ADDED, INTERNAL ->
         new Form("", 0, 0, Type.TEXT, Type.TEXT);
       case INTERLOCK -> new Form(" [PROBE[, PROBE]]", 0, 2, Type.CHECK, Type.CHECK);
       case ROLLBACK -> new Form(" PLAYBOOK", 0, MANY, Type.TEXT, Type.TEXT);
@@ -80,6 +81,11 @@ record MarkArguments(CheckedFunction function, Marks written) {
               .flatMap(report -> report.function("Status").stream())
               .anyMatch(status -> status.signature().result().equals(function.signature().result())),
           "needs a probe that returns a `report.Status`");
+      case DOWN -> unless(function.signature().kind() == Signature.Kind.PROBE
+          && function.declaration() instanceof Declaration.Function declared && declared.body().isPresent()
+          && function.signature().result() == Simple.BOOL
+          && function.signature().parameters().stream().anyMatch(parameter -> parameter.type() instanceof NodeWith),
+          "needs a probe of a node that returns a `bool`");
       case REQUIRES, ADDED -> unless(function.isMember(), "needs a member of an interface");
       case ROLLBACK -> Optional.of("belongs above `playbook`");
       default -> Optional.empty();

@@ -64,6 +64,11 @@ public record Marks(List<Mark> all, List<Mistake> mistakes) {
     return has(Mark.Kind.GATE) || step().equals(Optional.of(Mark.Step.CHECK));
   }
 
+  /** Whether upg itself calls the function at the end of a run. */
+  public boolean isCalledAtEnd() {
+    return has(Mark.Kind.STATUS) || has(Mark.Kind.DOWN);
+  }
+
   public boolean isClusterGate() {
     return all.contains(new Mark(Mark.Kind.GATE, ""));
   }

@@ -7,7 +7,11 @@ package dev.upg.language.meaning;
 public enum Availability {
   UP,
   /** It got a command that upg doesn't know. */
-  IN_DOUBT, STOPPED,
+  IN_DOUBT,
+  /** It got a stop, and nothing since that can start it. */
+  STOPPED,
+  /** It got an unknown command of a {@code @disrupts} function, which may be a stop or a restart. */
+  DISRUPTED,
   /** It was stopped, and then got a command that upg doesn't know. */
   PERHAPS_STARTED,
   /** A start or a restart was sent. */
@@ -15,44 +19,60 @@ public enum Availability {
 
   /** What a change can do to a server. */
   public enum Transition {
-    NONE, MAY_STOP, MAY_STOP_OR_START, STOPS,
+    NONE, MAY_STOP, MAY_STOP_OR_START, STOPS, DISRUPTS,
     /** It may be the start of another service, so it doesn't show that the server was down. */
-    STARTS, RESTARTS
+    STARTS,
+    /** Also a marked start, which does show that. */
+    RESTARTS;
+
+    /** Whether the server is known to be down afterwards, if only for a moment. */
+    public boolean beginsOutage() {
+      return UP.after(this).isOutage();
+    }
+
+    public boolean isStart() {
+      return this == STARTS || this == RESTARTS;
+    }
   }
 
   /** How well a check that has passed shows a server up, the weakest first. A probe's name can only lower this. */
   public enum Proof {
     NONE,
-    /** A wait for a negated probe. */
-    NEGATED_WAIT,
+    /** A check in the library that isn't a gate. */
+    RESPONSE,
+    /** A wait for a negated probe, or a command that only has to succeed. */
+    WEAK,
     /** A check that is made once. It may be about the installed files. */
-    CHECK,
-    /** A wait, or a {@code @gate}. */
-    WAIT,
+    CHECK, WAIT, GATE,
     /** The library's gates probe the server itself, so they also notice a start by a supervisor or an operator. */
-    LIBRARY_GATE
+    LIBRARY_GATE;
+
+    public boolean isAtLeast(Proof other) {
+      return compareTo(other) >= 0;
+    }
   }
 
   public Availability after(Transition change) {
     return switch (change) {
       case NONE -> this;
       case MAY_STOP -> this == UP ? IN_DOUBT : this;
-      case MAY_STOP_OR_START -> this == STOPPED ? PERHAPS_STARTED : after(Transition.MAY_STOP);
+      case MAY_STOP_OR_START -> this == STOPPED || this == DISRUPTED ? PERHAPS_STARTED : after(Transition.MAY_STOP);
       case STOPS -> STOPPED;
+      case DISRUPTS -> this == STOPPED ? STOPPED : DISRUPTED;
       case STARTS -> isOutage() ? STARTED : IN_DOUBT;
       case RESTARTS -> STARTED;
     };
   }
 
   public boolean isUpAfter(Proof check) {
-    var needed = switch (this) {
-      case UP -> Proof.NONE;
-      case STARTED -> Proof.NEGATED_WAIT;
-      case IN_DOUBT -> Proof.CHECK;
-      case PERHAPS_STARTED -> Proof.WAIT;
-      case STOPPED -> Proof.LIBRARY_GATE;
+    return switch (this) {
+      case UP -> true;
+      case IN_DOUBT -> check == Proof.RESPONSE || check.isAtLeast(Proof.CHECK);
+      case STARTED -> check.isAtLeast(Proof.WEAK);
+      case PERHAPS_STARTED -> check.isAtLeast(Proof.WAIT);
+      case DISRUPTED -> check.isAtLeast(Proof.GATE);
+      case STOPPED -> check == Proof.LIBRARY_GATE;
     };
-    return check.compareTo(needed) >= 0;
   }
 
   /** Whether the server is known to have gone down, and not to be back. */

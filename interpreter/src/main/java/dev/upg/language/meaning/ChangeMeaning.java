@@ -1,11 +1,15 @@
 package dev.upg.language.meaning;
 
+import dev.upg.language.meaning.Availability.Transition;
+import java.util.Optional;
+
 /**
  * What a change does to its server.
  *
  * @param isMarked whether the marks say if it takes the server down. Otherwise the kind is a guess from the table of commands
+ * @param onServer empty in journals up to 0.3.0
  */
-public record ChangeMeaning(Kind kind, boolean isMarked) {
+public record ChangeMeaning(Kind kind, boolean isMarked, Optional<OnServer> onServer) {
   public static final ChangeMeaning UNKNOWN = new ChangeMeaning(Kind.UNKNOWN, false);
   /** A change in a function that is marked {@code @disrupts}. */
   public static final ChangeMeaning DISRUPTS = new ChangeMeaning(Kind.STOPS, true);
@@ -15,6 +19,31 @@ public record ChangeMeaning(Kind kind, boolean isMarked) {
     STOPS,
     /** Returns before the server is back. */
     REBOOTS, RESTARTS, STARTS, DESTROYS_DATA, FINALIZES, DRAINS, UNKNOWN, HARMLESS
+  }
+
+  /** {@code onlyPrepares} says that it leaves the server as it is, like an upload or a backup. */
+  public record OnServer(Transition transition, boolean onlyPrepares) {}
+
+  public ChangeMeaning(Kind kind, boolean isMarked) {
+    this(kind, isMarked, Optional.empty());
+  }
+
+  /** Whether it is in a function that is marked {@code @disrupts}. */
+  public boolean isDisrupts() {
+    return isMarked && kind == Kind.STOPS;
+  }
+
+  public Transition transition() {
+    return onServer.map(OnServer::transition).orElseGet(() -> switch (kind) {
+      case STOPS -> isMarked ? Transition.DISRUPTS : Transition.STOPS;
+      case REBOOTS, RESTARTS -> Transition.RESTARTS;
+      case STARTS -> Transition.STARTS;
+      default -> mayTakeDown() ? Transition.MAY_STOP_OR_START : Transition.NONE;
+    });
+  }
+
+  public boolean onlyPrepares() {
+    return onServer.filter(OnServer::onlyPrepares).isPresent();
   }
 
   public boolean takesDown() {

@@ -7,16 +7,13 @@ import dev.upg.language.command.CommandTable;
 import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.CommandText;
 import dev.upg.language.command.Invocation;
-import dev.upg.language.library.Library;
 import dev.upg.language.meaning.ChangeMeaning.Kind;
-import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,15 +27,16 @@ public final class Changes {
 
   /** By function, the members of interfaces that it stands for. One of the library, or a re-exported one, lacks their marks. */
   private final Map<CheckedFunction, List<CheckedFunction>> members;
-  /** The files in which only marked functions, and commands that the table knows, take a server down. */
-  private final Set<SourceFile> marking;
+  private final Transitions transitions;
 
   public Changes(CheckedModule playbook) {
     members = playbook.reachableModules().stream().flatMap(CheckedModule::suppliedMembers)
         .collect(Collectors.groupingBy(Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
-    marking = playbook.reachableFunctions()
-        .filter(function -> function.marks().has(Mark.Kind.DISRUPTS) && !function.isMember())
-        .map(function -> function.declaration().span().file()).collect(Collectors.toSet());
+    transitions = new Transitions(playbook);
+  }
+
+  public Transitions transitions() {
+    return transitions;
   }
 
   /** Whether a change in these calls is part of finalizing, whatever else it means. */
@@ -59,12 +57,22 @@ public final class Changes {
    * @param programs what the change runs
    */
   public ChangeMeaning of(List<CheckedFunction> calls, Span at, Supplier<List<Invocation>> programs) {
-    var declared = around(calls).flatMap(function -> of(function).stream()).min(Comparator.naturalOrder());
-    if (declared.equals(Optional.of(Kind.STOPS)) || at.file().name().startsWith(Library.PREFIX)) {
-      return new ChangeMeaning(declared.orElse(Kind.HARMLESS), true);
+    var around = around(calls).toList();
+    boolean isInLibrary = Transitions.isInLibrary(at);
+    var script = isInLibrary ? List.<Invocation>of() : programs.get();
+    var transition = transitions.of(around, at, script);
+    boolean onlyPrepares = !transition.beginsOutage() && around.stream().anyMatch(Changes::prepares);
+    var onServer = Optional.of(new ChangeMeaning.OnServer(transition, onlyPrepares));
+    var declared = around.stream().flatMap(function -> of(function).stream()).min(Comparator.naturalOrder());
+    if (declared.equals(Optional.of(Kind.STOPS)) || isInLibrary) {
+      return new ChangeMeaning(declared.orElse(Kind.HARMLESS), true, onServer);
     }
-    var guess = new ChangeMeaning(of(programs.get(), CommandTable.BUILT_IN), false);
-    return guess.takesDown() ? guess : new ChangeMeaning(declared.orElse(guess.kind()), marking.contains(at.file()));
+    var guess = new ChangeMeaning(of(script, CommandTable.BUILT_IN), false, onServer);
+    return guess.takesDown() ? guess : new ChangeMeaning(declared.orElse(guess.kind()), false, onServer);
+  }
+
+  private static boolean prepares(CheckedFunction function) {
+    return function.marks().has(Mark.Kind.PREPARES) || function.marks().step().equals(Optional.of(Mark.Step.BACKUP));
   }
 
   /** Whether a change in these calls is one of the cluster, not of the node that it is sent to. */
@@ -72,20 +80,29 @@ public final class Changes {
     return around(calls).anyMatch(function -> function.marks().has(Mark.Kind.CLUSTER));
   }
 
-  /** The functions whose marks apply in these calls. */
+  /** The functions whose marks apply in these calls, the outermost first. */
   private Stream<CheckedFunction> around(List<CheckedFunction> calls) {
-    return Stream.concat(calls.stream(),
-        calls.stream().flatMap(function -> members.getOrDefault(function, List.of()).stream()));
+    return calls.stream()
+        .flatMap(function -> Stream.concat(members.getOrDefault(function, List.of()).stream(), Stream.of(function)));
+  }
+
+  /** What the table knows from the text of a command alone. */
+  static Kind of(Expression.RemoteCommand command) {
+    return of(programs(command), CommandTable.BUILT_IN);
+  }
+
+  static List<Invocation> programs(Expression.RemoteCommand command) {
+    return Invocation.in(new CommandText(command).filled(), word -> word, "");
   }
 
   /** Whether the table knows from the text of a command alone that it stops or starts a server. */
   public static boolean stopsOrStarts(Expression.RemoteCommand command) {
-    var kind = of(Invocation.in(new CommandText(command).filled(), word -> word, ""), CommandTable.BUILT_IN);
+    var kind = of(command);
     return command.changes() && (kind == Kind.STARTS || new ChangeMeaning(kind, false).takesDown());
   }
 
   /** A script that starts a server after stopping one restarts it. */
-  private static Kind of(List<Invocation> script, CommandTable table) {
+  public static Kind of(List<Invocation> script, CommandTable table) {
     return script.stream().map(program -> of(program, table)).reduce((earlier, later) -> {
       boolean bringsBack = later == Kind.STARTS || later == Kind.RESTARTS || later == Kind.REBOOTS;
       if (earlier == Kind.STOPS && bringsBack) {

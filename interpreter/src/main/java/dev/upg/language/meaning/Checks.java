@@ -5,6 +5,7 @@ import dev.upg.language.check.Mark;
 import dev.upg.language.command.CommandTable;
 import dev.upg.language.command.CommandText;
 import dev.upg.language.command.Invocation;
+import dev.upg.language.meaning.Availability.Proof;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.type.Effect;
@@ -20,23 +21,44 @@ public final class Checks {
   private static final int DEEPEST = 4;
   private static final Check NONE = new Check(CheckMeaning.NONE, Gate.NONE);
 
+  /** What a condition needs in order to pass, the weakest first. A server that is down often passes a negated probe. */
+  private enum Form { OTHER, NEGATED, POSITIVE }
+
   /** @param gate how much lint accepts it for, which gives an unknown probe the benefit of the doubt, negated or not */
-  private record Check(CheckMeaning meaning, Gate gate) {
+  private record Check(CheckMeaning meaning, Gate gate, Form form) {
+    Check(CheckMeaning meaning, Gate gate) {
+      this(meaning, gate, meaning.suggestsUp() ? Form.POSITIVE : Form.OTHER);
+    }
+
+    Check atMost(Form limit) {
+      return new Check(meaning, gate, form.compareTo(limit) <= 0 ? form : limit);
+    }
+
     Check and(Check other) {
-      return new Check(meaning.and(other.meaning), gate.or(other.gate));
+      return new Check(meaning.and(other.meaning), gate.or(other.gate),
+          form.compareTo(other.form) >= 0 ? form : other.form);
     }
 
     Check or(Check other) {
-      return new Check(meaning.or(other.meaning), gate.and(other.gate));
+      return new Check(meaning.or(other.meaning), gate.and(other.gate),
+          meaning == CheckMeaning.NONE ? other.form : form)
+          .atMost(other.meaning == CheckMeaning.NONE ? form : other.form);
     }
 
     /** The same probes, with a result that means this. */
     Check showing(CheckMeaning shown, boolean isGate) {
-      return meaning == CheckMeaning.NONE ? this : new Check(shown, isGate ? gate : Gate.NONE);
+      return meaning == CheckMeaning.NONE ? this : new Check(shown, isGate ? gate : Gate.NONE, isGate ? form : Form.OTHER);
     }
 
     /** The same probes, with a state of this name found true or false. */
     Check named(String state, boolean wanted) {
+      if (Vocabulary.FILES.names(state) && !Vocabulary.RUNNING.names(state)) {
+        return byVocabulary(state, wanted).atMost(Form.OTHER);
+      }
+      return byVocabulary(state, wanted).atMost(wanted ? Form.POSITIVE : Form.NEGATED);
+    }
+
+    private Check byVocabulary(String state, boolean wanted) {
       if ((wanted ? Vocabulary.STOPPED : Vocabulary.RUNNING).names(state) && !Vocabulary.WORK.names(state)) {
         return showing(CheckMeaning.STOPPED, false);
       }
@@ -65,6 +87,16 @@ public final class Checks {
     return meaning == CheckMeaning.RESPONDS && condition.reaches(function -> function.marks().has(Mark.Kind.GATE))
         ? CheckMeaning.UNKNOWN
         : meaning;
+  }
+
+  /** What a condition without gates shows by passing. */
+  static Proof proof(Term condition, boolean wanted, boolean waits) {
+    var check = new Checks(false, 0).of(condition, wanted);
+    return switch (check.meaning() == CheckMeaning.STOPPED ? Form.OTHER : check.form()) {
+      case POSITIVE -> waits ? Proof.WAIT : Proof.CHECK;
+      case NEGATED -> waits ? Proof.WEAK : Proof.NONE;
+      case OTHER -> Proof.NONE;
+    };
   }
 
   public static Gate gate(Term condition, boolean wanted) {
@@ -97,7 +129,7 @@ public final class Checks {
     };
     // The library checks health only by passing a gate.
     return !wanted && term.module().isLibrary() && !(term.node() instanceof Expression.Unary)
-        ? new Check(check.meaning(), Gate.NONE)
+        ? new Check(check.meaning(), Gate.NONE, check.form())
         : check;
   }
 
@@ -122,8 +154,12 @@ public final class Checks {
     }
     boolean isZero = expected.value().node() instanceof Expression.IntLiteral number && number.value() == 0;
     if (probed.value().node() instanceof Expression.Member member && member.name().text().equals("code")) {
-      return isEqual != isZero && expected.value().node() instanceof Expression.IntLiteral
-          && isLiveness(probed.value().at(member.target())) ? check.showing(CheckMeaning.STOPPED, false) : check;
+      if (isEqual == isZero || !(expected.value().node() instanceof Expression.IntLiteral)) {
+        return check;
+      }
+      return isLiveness(probed.value().at(member.target()))
+          ? check.showing(CheckMeaning.STOPPED, false)
+          : check.atMost(Form.NEGATED);
     }
     boolean isNothing = isZero || text.equals(Optional.of("")) || expected.node() instanceof Expression.NoneLiteral;
     return isEqual && isNothing && listsProcesses(probed) ? check.showing(CheckMeaning.STOPPED, false) : check;
@@ -177,7 +213,7 @@ public final class Checks {
     if (term.calls("is_empty")) {
       return wanted && listsProcesses(term.arguments().getFirst())
           ? check.showing(CheckMeaning.STOPPED, false)
-          : new Check(check.meaning(), wanted ? check.gate() : Gate.NONE);
+          : new Check(check.meaning(), wanted ? check.gate() : Gate.NONE, check.form());
     }
     boolean isNamedState = term.calls(called -> called.signature().result() == Type.Simple.BOOL)
         && !term.calls("all", "any");
@@ -203,9 +239,13 @@ public final class Checks {
       return check;
     }
     var named = check.named(signature.name(), wanted);
-    var returned = call.result().map(result -> of(result, wanted).meaning());
-    if (returned.equals(Optional.of(CheckMeaning.STOPPED)) && !Vocabulary.WORK.names(signature.name())) {
+    var returned = call.result().map(result -> of(result, wanted)).orElse(NONE);
+    if (returned.meaning() == CheckMeaning.STOPPED && !Vocabulary.WORK.names(signature.name())) {
       return named.showing(CheckMeaning.STOPPED, false);
+    }
+    if (returned.meaning() != CheckMeaning.NONE) {
+      // No name makes up for a body that only passes if a command fails.
+      named = named.atMost(returned.form());
     }
     return named.meaning() == CheckMeaning.ABSENT && function.module().isLibrary()
         ? new Check(CheckMeaning.ABSENT, Gate.NONE)

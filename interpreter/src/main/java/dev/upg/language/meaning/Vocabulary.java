@@ -11,15 +11,17 @@ public enum Vocabulary {
   /** The same, as a value. */
   PROCESS("pids?|process|processes"),
   /** The server's process is gone. */
-  STOPPED("down|stopped|dead|gone|exited|inactive"),
+  STOPPED("down|stopped|dead|gone|exited|inactive|terminated|killed|halted|port_closed"),
   /** Something that a running server does or has, and that a drain waits for. */
   WORK("jobs?|tasks?|quer(y|ies)|requests?|connections?|clients?|sessions?|transactions?|backups?|compactions?|repairs?"
       + "|(re)?balanc[a-z]*|migrations?|leaders?|primar(y|ies)|shards?|partitions?|pods?|lb|proxy|haproxy|pool|backends?"),
   /** The server doesn't serve. */
-  DOWN("down|stopped|dead|gone|exited|offline|drained|inactive|unhealthy"),
+  DOWN("down|stopped|dead|gone|exited|offline|drained|inactive|unhealthy|terminated|killed|halted|closed|refused|unreachable"),
+  /** The state of a file, which a stopped server has too. */
+  FILES("installed|unpacked|copied|uploaded|staged|checksum|disk|space|archive|backups?|config"),
   /** Something is wrong, or not finished. */
   TROUBLE(
-      "un[a-z]+|dn|down|dead|offline|degraded|lag[a-z]*|behind|fail[a-z]*|err[a-z]*|problems?|missing|stale|red|broken|busy"
+      "un(healthy|ready|reachable|available|assigned|recovered|replicated|synced|stable|responsive|der_?replicated)|dn|down|dead|offline|degraded|lag[a-z]*|behind|fail[a-z]*|err[a-z]*|problems?|missing|stale|red|broken|busy"
           + "|(recover|load|sync|resync|start|join|relocat|initializ|rebalanc|backfill|catch|pend|stream|heal|bootstrapp|replay)ing|recovery"),
   /** The states of a server or cluster that answers, but hasn't recovered. */
   RECOVERING("yellow|health_warn|recovering|startup2?|starting|joining|joiner|donor|catchup|degraded|uj"),

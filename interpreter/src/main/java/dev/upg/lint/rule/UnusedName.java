@@ -63,7 +63,7 @@ final class UnusedName {
 
   /** upg itself calls such a probe. */
   private static boolean isStatus(Declaration declaration, Place at) {
-    return at.module().function(declaration.name().text()).filter(function -> function.marks().has(Mark.Kind.STATUS))
+    return at.module().function(declaration.name().text()).filter(function -> function.marks().isCalledAtEnd())
         .isPresent();
   }
 

@@ -1,5 +1,6 @@
 package dev.upg.rehearse.check;
 
+import dev.upg.language.meaning.Availability.Transition;
 import dev.upg.practice.PracticeState;
 import dev.upg.rehearse.Violation;
 import dev.upg.rehearse.plan.Baseline;
@@ -8,6 +9,7 @@ import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.State;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import java.util.ArrayList;
@@ -66,14 +68,16 @@ public record Claims(Map<String, String> nodes, Baseline baseline, PracticeState
     if (node.state() == State.NOT_TOUCHED || node.unchanged()) {
       // A scope is reported as a setting, and not as work on the node that runs its commands.
       return altered(servers(name)).or(() -> made.stream()
-          .filter(change -> isFor(name, change) && !change.key().isOfScope()).findFirst().map(Claims::ran));
+          .filter(change -> isFor(name, change) && !change.key().isOfScope())
+          .filter(change -> node.detail().isEmpty() || !change.meaning().onlyPrepares()).findFirst().map(Claims::ran));
     }
     if (node.state() == State.DONE
         && made.stream().noneMatch(change -> change.key().itemNames().anyMatch(name::equals))) {
       return Optional.of("none of its changes succeeded");
     }
-    if (node.state() == State.MAY_BE_DOWN && sent.stream().noneMatch(
-        change -> isFor(name, change) && change.meaning().mayTakeDown())) {
+    boolean isFoundDown = Inspection.ofKind(entries, Moment.FoundDown.class).anyMatch(found -> found.node().equals(name));
+    if (node.state() == State.MAY_BE_DOWN && !isFoundDown && sent.stream().noneMatch(
+        change -> isFor(name, change) && change.meaning().transition() != Transition.NONE)) {
       return Optional.of("nothing disruptive was sent to it");
     }
     return Optional.empty();

@@ -1,6 +1,5 @@
 package dev.upg.rehearse.check;
 
-import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
@@ -205,7 +204,7 @@ public final class Monitor {
       up.removeAll(down());
       takedowns.add(new Takedown(node, lastChange.get(node), others, up, Set.copyOf(batch)));
       // A simulation knows when a server is back, so it needs no marks.
-      if (!simulated && lastChange.get(node).meaning().equals(ChangeMeaning.DISRUPTS)) {
+      if (!simulated && lastChange.get(node).meaning().isDisrupts()) {
         unchecked.add(node);
       }
       // A quick restart is over by now, but it added to the servers that were down.

@@ -1,8 +1,11 @@
 package dev.upg.run.eval;
 
 import dev.upg.language.check.PositionCalls;
+import dev.upg.language.meaning.Availability.Proof;
 import dev.upg.language.meaning.CheckMeaning;
+import dev.upg.language.meaning.Proofs;
 import dev.upg.language.meaning.Term;
+import dev.upg.language.meaning.Transitions;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
@@ -44,6 +47,32 @@ public final class ClosingChecks {
     return conditions(find(loop, frame)).filter(check -> standsAlone(check, loop, frame));
   }
 
+  /** Of those, the parts that are known to ask for the item's health. Another, such as one for the new version, can fail on a running server. */
+  public static Stream<Expression> ofHealth(Foreach loop, Frame frame) {
+    if (followStop(loop, frame)) {
+      return Stream.empty();
+    }
+    return standingAlone(loop, frame).flatMap(Outliers::parts)
+        .filter(part -> frame.meaning(part, true) == CheckMeaning.HEALTHY && Term.of(part, frame.module()).isAbout(loop));
+  }
+
+  /** Whether the loop's last change is a stop, so that they may only wait for that. */
+  static boolean followStop(Foreach loop, Frame frame) {
+    if (frame.program().changes().transitions().hasKnownStart()) {
+      return Transitions.onlyStops(Term.of(loop.body(), frame.module()));
+    }
+    return flat(loop.body().statements()).filter(statement -> changes(statement, frame)).reduce((one, next) -> next)
+        .filter(last -> Transitions.onlyStops(Term.of(last, frame.module()))).isPresent();
+  }
+
+  static boolean include(Statement check, Foreach loop, Frame frame) {
+    return loop.span().contains(check.span()) && find(loop, frame).contains(check);
+  }
+
+  static Proof proof(Statement check, Frame frame) {
+    return Proofs.atBest(check, Term.of(condition(check).orElseThrow(), frame.module()));
+  }
+
   private static Stream<Expression> conditions(List<Statement> checks) {
     return checks.stream().flatMap(check -> condition(check).stream());
   }
@@ -51,14 +80,14 @@ public final class ClosingChecks {
   /** Whether it is a check that a server which is down could not be expected to pass. */
   static boolean showsUp(Statement check, Frame frame) {
     return condition(check).filter(
-        condition -> LookingParts.looks(condition, frame.module()) && frame.meaning(condition, true).suggestsUp())
+        condition -> LookingParts.looks(condition, frame.module())
+            && (frame.meaning(condition, true).suggestsUp() || proof(check, frame) != Proof.NONE))
         .isPresent();
   }
 
   /** Whether such a check is known to ask for health, or waits, as one does for a server and not for a file. */
   static boolean isOfHealth(Statement check, Frame frame) {
-    return check instanceof WaitUntil || (check instanceof Statement.Ensure ensure && ensure.timeout().isPresent())
-        || frame.meaning(condition(check).orElseThrow(), true) == CheckMeaning.HEALTHY;
+    return Proofs.waits(check) || frame.meaning(condition(check).orElseThrow(), true) == CheckMeaning.HEALTHY;
   }
 
   /** The last ones that follow a change. Those before the first change are preconditions, and a stop or a start outdates those before it. */

@@ -4,6 +4,9 @@ import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Names;
+import dev.upg.language.meaning.Availability;
+import dev.upg.language.meaning.Availability.Proof;
+import dev.upg.language.meaning.Availability.Transition;
 import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Foreach;
@@ -31,6 +34,7 @@ public record DownNodes(Frame frame) {
   private static final String ACCEPT = "may-be-down";
   private static final String FOUND = "found down";
   private static final String HEALTH = "down\t";
+  private static final String AVAILABILITY = "availability\t";
 
   /** When a loop takes an item. Items of different ranks never run together. */
   public enum Rank {
@@ -159,9 +163,13 @@ public record DownNodes(Frame frame) {
 
   /** Somebody may have repaired a node that a loop hasn't changed. Then it passes the checks with which that loop ends a turn. */
   private void verify(Turn turn, Frame inside) {
-    if (health(turn.node()) != Health.UP
-        && ClosingChecks.hold(turn.loop(), check -> provesUp(check, List.of(turn), inside), inside)) {
-      set(turn.node(), Health.UP);
+    if (health(turn.node()) == Health.UP) {
+      return;
+    }
+    var state = availability(turn.node())
+        .orElseGet(() -> ClosingChecks.followStop(turn.loop(), inside) ? Availability.DISRUPTED : Availability.STARTED);
+    if (ClosingChecks.hold(turn.loop(), check -> state.isUpAfter(proof(check, List.of(turn), inside)), inside)) {
+      up(turn.node());
     }
   }
 
@@ -175,19 +183,44 @@ public record DownNodes(Frame frame) {
       return;
     }
     var turns = frame.section().turns();
-    if (!provesUp(check, turns, frame)) {
-      return;
+    var proof = proof(check, turns, frame);
+    var nodes = turns.isEmpty()
+        ? all().stream().filter(node -> health(node) == Health.CHANGED)
+        : Stream.of(turns.getLast().node()).filter(node -> health(node) != Health.UNTOUCHED);
+    nodes.filter(node -> availability(node).orElseGet(this::asLeft).isUpAfter(proof)).forEach(this::up);
+  }
+
+  /** Closing checks that the node has failed while others passed them are as good as a gate. Any other may ask only for the installed files. */
+  private Proof proof(Statement check, List<Turn> turns, Frame at) {
+    var proof = ClosingChecks.proof(check, at);
+    var failedBefore = turns.stream().filter(turn -> noted(failedKey(turn)).isPresent()).toList();
+    if (!proof.isAtLeast(Proof.GATE) && proof != Proof.NONE
+        && failedBefore.stream().anyMatch(turn -> ClosingChecks.include(check, turn.loop(), at))) {
+      return Proof.GATE;
     }
-    if (turns.isEmpty()) {
-      all().stream().filter(node -> health(node) == Health.CHANGED).forEach(node -> set(node, Health.UP));
-    } else if (health(turns.getLast().node()) != Health.UNTOUCHED) {
-      set(turns.getLast().node(), Health.UP);
+    return ClosingChecks.isOfHealth(check, at) ? proof : Proof.NONE;
+  }
+
+  /** Empty while the node is {@link #asLeft}. */
+  private Optional<Availability> availability(String node) {
+    return noted(AVAILABILITY + node).map(Availability::valueOf);
+  }
+
+  /** A playbook without a start that upg recognizes must bring the node back with some other command. */
+  private Availability asLeft() {
+    return frame.program().changes().transitions().hasKnownStart() ? Availability.STOPPED : Availability.IN_DOUBT;
+  }
+
+  private void follow(String node, Transition change) {
+    var before = availability(node).orElseGet(this::asLeft);
+    if (before.after(change) != before || change.beginsOutage()) {
+      note(AVAILABILITY + node, before.after(change).name());
     }
   }
 
-  /** Any other check may ask only for the installed files. It counts if the node has failed the loop's checks before. */
-  private boolean provesUp(Statement check, List<Turn> turns, Frame at) {
-    return ClosingChecks.isOfHealth(check, at) || turns.stream().anyMatch(turn -> noted(failedKey(turn)).isPresent());
+  private void up(String node) {
+    note(AVAILABILITY + node, Availability.UP.name());
+    set(node, Health.UP);
   }
 
   /** A change or a check has failed, whatever the playbook makes of that. */
@@ -219,11 +252,15 @@ public record DownNodes(Frame frame) {
 
   /** @throws Failure if the change may take a second server down */
   void admit(Value.NodeRef target, Supplier<ChangeMeaning> classify, Span at) {
-    // Restoring is never refused.
-    if (all().isEmpty() || (frame.shielded() && frame.section().isOfScope())) {
+    if (all().isEmpty()) {
       return;
     }
     var meaning = classify.get();
+    // Restoring is never refused.
+    if (frame.shielded() && frame.section().isOfScope()) {
+      ownTurns().forEach(turn -> follow(turn.node(), meaning.transition()));
+      return;
+    }
     var turns = frame.section().turns();
     boolean isSetting = frame.section().isOfScope() || frame.changesCluster()
         || (!turns.isEmpty() && InnerLoops.supportsOthers(turns.getFirst(), frame));
@@ -241,6 +278,7 @@ public record DownNodes(Frame frame) {
     if (meaning.mayTakeDown() && !isSetting && !own.isEmpty() && foundDown().containsAll(own)) {
       requireUp(leftDown(), own.getFirst(), at);
     }
+    own.forEach(one -> follow(one, meaning.transition()));
     if (isSetting && !meaning.takesDown()) {
       return;
     }
@@ -267,6 +305,7 @@ public record DownNodes(Frame frame) {
     boolean isUnchecked = down.stream().anyMatch(node -> health(node) == Health.CHANGED);
     if (isUnchecked) {
       refusal = refusal.help("End each node's turn with a `wait until` that only a running server passes.")
+          .help("If upg doesn't recognize the command that starts the server, mark its function `@starts`.")
           .help("If the playbook stops all servers on purpose, mark the function that does so `@interlock`.");
     }
     if (down.stream().allMatch(node -> health(node) != Health.FAILED && isReturned(node))

@@ -3,6 +3,7 @@ package dev.upg.run.eval;
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Site;
@@ -70,6 +71,11 @@ public interface Interpreter {
   /** A change is about to be sent from here. */
   default void beforeChange(Frame frame, Supplier<ChangeMeaning> meaning) {
     // Only a run sends changes.
+  }
+
+  /** A loop's body is about to run in this frame. */
+  default void beforeTurn(Foreach loop, Frame inside) {
+    // Only a run ends with a health check.
   }
 
   /** Time is about to pass here. */

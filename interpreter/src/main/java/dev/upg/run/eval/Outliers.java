@@ -34,7 +34,7 @@ final class Outliers {
     return outliers;
   }
 
-  private static Stream<Expression> parts(Expression check) {
+  static Stream<Expression> parts(Expression check) {
     if (check instanceof Expression.Binary both && both.operator() == BinaryOperator.AND) {
       return Stream.concat(parts(both.left()), parts(both.right()));
     }

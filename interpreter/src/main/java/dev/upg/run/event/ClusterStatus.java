@@ -45,14 +45,31 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
     GIVEN_UP
   }
 
+  /** What the terminal says instead of a state, where more is known. Programs keep reading the state. */
+  public enum Detail {
+    /** Of {@code MAY_BE_DOWN}: its server had no process when the run ended. */
+    DOWN,
+    /** Of {@code NOT_TOUCHED}: it only got an upload, or made a backup. */
+    PREPARED_ONLY
+  }
+
   /**
    * @param version the one seen last; empty when none was seen
    * @param changedSince whether it may run another one by now
    * @param unchanged whether it is done although its loops changed nothing
    */
   public record Node(String name, State state, Optional<String> version, boolean changedSince,
-      @JsonField(written = Written.IF_SET) boolean unchanged) {
-    /** Its state, as the terminal, {@code upg show} and the reports name it. */
+      @JsonField(written = Written.IF_SET) boolean unchanged, Optional<Detail> detail) {
+    public Node(String name, State state, Optional<String> version, boolean changedSince, boolean unchanged) {
+      this(name, state, version, changedSince, unchanged, Optional.empty());
+    }
+
+    /** Its state in the terminal. */
+    public String label() {
+      return detail.map(known -> known.name().toLowerCase(Locale.ROOT).replace('_', ' ')).orElseGet(this::word);
+    }
+
+    /** Its state in the reports. */
     public String word() {
       return unchanged ? "checked only" : state.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }

@@ -124,7 +124,7 @@ final class Redaction {
 
   private static ClusterStatus of(ClusterStatus status, Secrets secrets) {
     return new ClusterStatus(status.nodes().stream().map(node -> new ClusterStatus.Node(node.name(), node.state(), node
-        .version().map(secrets::hide), node.changedSince(), node.unchanged())).toList(),
+        .version().map(secrets::hide), node.changedSince(), node.unchanged(), node.detail())).toList(),
         status.settings().stream().map(secrets::hide)
             .toList(),
         status.health().map(health -> of(health, secrets)),

@@ -116,6 +116,11 @@ final class Executor implements Interpreter {
   }
 
   @Override
+  public void beforeTurn(Foreach loop, Frame inside) {
+    gates.downProbes().turn(loop, inside);
+  }
+
+  @Override
   public void beforeSleep(Frame frame) {
     lastChecks.beforeSleep(frame);
   }
@@ -245,6 +250,7 @@ final class Executor implements Interpreter {
       case Statement.Env env -> Optional.empty();
       case Statement.Evaluate evaluate -> {
         Evaluator.evaluate(evaluate.expression(), frame);
+        gates.completed(evaluate.expression(), frame);
         yield Optional.empty();
       }
       case Foreach loop -> loops.run(loop, frame);
@@ -299,6 +305,7 @@ final class Executor implements Interpreter {
       return take(branch, !failsIfTrue, frame);
     }
     if (Purposes.endsInFailure(block(branch, !holds.get()), frame.module())) {
+      gates.passed(branch, branch.condition(), holds.get(), frame);
       confirmed(branch.condition(), holds.get(), frame);
     }
     if (!Purposes.endsInFailure(block(branch, holds.get()), frame.module())) {

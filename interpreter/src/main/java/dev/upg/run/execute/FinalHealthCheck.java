@@ -15,6 +15,8 @@ import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Moment.Health.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +40,19 @@ final class FinalHealthCheck {
 
   private record Answer(Kind what, String text, Set<String> covered) {}
 
+  /** {@code failing} has, by node, why its own check fails. */
+  private record Answers(List<Answer> ofCluster, Map<String, String> failing) {
+    /** The checks of single nodes can only show that the cluster isn't healthy. */
+    Answer outweighing(Answer health) {
+      if (health.what == Kind.UNHEALTHY || failing.isEmpty()) {
+        return health;
+      }
+      var others = failing.keySet().stream().skip(1).toList();
+      return new Answer(Kind.UNHEALTHY,
+          failing.values().iterator().next() + (others.isEmpty() ? "" : "; also " + Names.of(others)), Set.of());
+    }
+  }
+
   /** @param limit by this machine's clock */
   FinalHealthCheck(RunServices run, Duration limit) {
     this.run = run;
@@ -49,23 +64,49 @@ final class FinalHealthCheck {
     cancelled.complete("check cancelled");
   }
 
+  /** Records the cluster's health, and the nodes that are down. Without any check, there is nothing to record. */
   void checkCluster(HealthGates gates, Bound bound) {
-    record(ofCluster(gates, bound.nodes().map(Value.NodeRef::name).distinct().toList()));
+    var checks = gates.ofCluster();
+    var answers = askWithNodes(checks, gates);
+    var health = ofCluster(checks, answers.ofCluster, gates, bound.nodes().map(Value.NodeRef::name).distinct().toList());
+    if (!gates.isEmpty() || !answers.failing.isEmpty()) {
+      record(answers.outweighing(health));
+    }
+  }
+
+  /** Makes these checks, and beside them those of each node that the run has left unfinished or down. Records which of those fail. */
+  private Answers askWithNodes(List<HealthCheck> ofCluster, HealthGates gates) {
+    var checks = new ArrayList<>(ofCluster);
+    var owners = new ArrayList<String>();
+    for (var node : run.ledger().state().nodes(false)) {
+      boolean mayBeDown = node.status().state() == ClusterStatus.State.MAY_BE_DOWN;
+      if (mayBeDown || node.isUnfinished()) {
+        var own = new ArrayList<>(gates.failedOn(node.name(), mayBeDown));
+        own.addAll(gates.downProbes().of(node.name(), mayBeDown && own.isEmpty()));
+        checks.addAll(own);
+        owners.addAll(Collections.nCopies(own.size(), node.name()));
+      }
+    }
+    var answers = ask(checks, true);
+    var failing = new LinkedHashMap<String, String>();
+    for (int i = ofCluster.size(); i < checks.size(); i++) {
+      var node = owners.get(i - ofCluster.size());
+      boolean isCertain = checks.get(i) instanceof DownProbes.Marked;
+      if (answers.get(i).what == Kind.UNHEALTHY) {
+        failing.putIfAbsent(node, answers.get(i).text);
+        run.ledger().write(now -> new Moment.FoundDown(now, node, isCertain));
+      }
+    }
+    return new Answers(answers.subList(0, ofCluster.size()), failing);
   }
 
   private void record(Answer health) {
     run.ledger().write(now -> new Moment.Health(now, health.what, run.reporter().hideSecrets(health.text)));
   }
 
-  /**
-   * The cluster is healthy only if all of its checks hold, and they cover every node.
-   * The checks of single nodes can only show that it isn't.
-   */
-  private Answer ofCluster(HealthGates gates, List<String> nodes) {
-    var checks = gates.ofCluster();
-    var all = checks.isEmpty() ? gates.failedOn(run.ledger().state().mayBeDown()) : checks;
-    var answers = ask(all, true);
-    var bad = IntStream.range(0, all.size()).filter(at -> !gates.isPreflight(all.get(at))).mapToObj(answers::get)
+  /** The cluster is healthy only if all of its checks hold, and they cover every node. */
+  private static Answer ofCluster(List<HealthCheck> checks, List<Answer> answers, HealthGates gates, List<String> nodes) {
+    var bad = IntStream.range(0, checks.size()).filter(at -> !gates.isPreflight(checks.get(at))).mapToObj(answers::get)
         .filter(answer -> answer.what == Kind.UNHEALTHY).findFirst()
         .or(() -> answers.stream().filter(answer -> answer.what != Kind.HEALTHY).findFirst()
             .map(answer -> unknown(answer.text)));
@@ -82,9 +123,11 @@ final class FinalHealthCheck {
   }
 
   /** Reports and records each server's version, and the cluster's health. */
-  void observe(StatusProbe probe) {
-    var answer = ask(List.of(probe), true).getFirst();
-    var versions = answer.what == Kind.HEALTH_UNKNOWN ? Map.<String, String>of() : probe.versions();
+  void observe(StatusProbe probe, HealthGates gates) {
+    var answers = askWithNodes(List.of(probe), gates);
+    var status = answers.ofCluster.getFirst();
+    var answer = answers.outweighing(status);
+    var versions = status.what == Kind.HEALTH_UNKNOWN ? Map.<String, String>of() : probe.versions();
     var ledger = run.ledger();
     var reporter = run.reporter();
     versions.entrySet().stream()

@@ -1,11 +1,13 @@
 package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.type.Signature;
+import dev.upg.language.type.Type;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.eval.Calls;
@@ -80,6 +82,26 @@ interface HealthCheck {
         }
       }
       return new Gate(function, all, call, frame);
+    }
+
+    /** Also excuses nobody in the required arguments: those that {@code @excuses} names, and any part of the group that the library passes. */
+    Gate ofWholeCluster() {
+      var excusing = function.marks().get(Mark.Kind.EXCUSES).map(Mark::words).orElse(List.of());
+      var apart = setApart();
+      var all = new ArrayList<>(arguments);
+      for (int i = 0; i < all.size(); i++) {
+        var parameter = function.signature().parameters().get(i);
+        var given = nodes(all.get(i));
+        if (given.isEmpty() || !(excusing.contains(parameter.name()) || (frame.isInLibrary() && apart.containsAll(given)))) {
+          continue;
+        }
+        if (all.get(i) instanceof Value.Items) {
+          all.set(i, new Value.Items(List.of()));
+        } else if (parameter.type() instanceof Type.OptionalOf) {
+          all.set(i, Value.NONE);
+        }
+      }
+      return new Gate(function, all, call, frame).withoutExceptions();
     }
 
     private Set<String> nodes(Value argument) {

@@ -2,7 +2,9 @@ package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.Mark;
-import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.language.meaning.Availability.Proof;
+import dev.upg.language.meaning.CheckMeaning;
+import dev.upg.language.meaning.Proofs;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;
@@ -13,7 +15,6 @@ import dev.upg.run.eval.ClosingChecks;
 import dev.upg.run.eval.DownNodes;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LookingParts;
-import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import java.time.Instant;
 import java.util.Comparator;
@@ -24,15 +25,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Collects the health checks that a run makes, so that they can be repeated at its end, and records which nodes they find up again. Thread-safe. */
 final class HealthGates {
   private final RunServices run;
-  /** By statement, the one node that a {@code @disrupts} function in progress was given. */
+  private final DownProbes downProbes = new DownProbes();
+  /** By statement, the one node that a {@code @disrupts} or {@code @starts} function in progress was given. */
   private final Map<Place, String> targets = new ConcurrentHashMap<>();
   /** The last call of each marked probe for each set of nodes. */
   private final Map<List<Object>, HealthCheck.Gate> gates = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ final class HealthGates {
   private final Map<Span, Asked> conditions = new LinkedHashMap<>();
   private final Set<String> changed = new HashSet<>();
   /** The nodes whose own gate has passed at its last call, and since their last change. */
-  private final Set<String> passed = ConcurrentHashMap.newKeySet();
+  private final Map<String, Proof> passed = new ConcurrentHashMap<>();
   /** By node, the last condition that held there. */
   private final Map<String, Asked> held = new LinkedHashMap<>();
 
@@ -60,7 +60,8 @@ final class HealthGates {
 
   /** Runs the body of a function, and notes the call if it is a health check of the cluster. */
   Value call(CheckedFunction function, List<Value> arguments, Expression.Call call, Frame frame, Supplier<Value> body) {
-    if (function.marks().has(Mark.Kind.DISRUPTS)) {
+    downProbes.called(function, arguments, frame);
+    if (function.marks().has(Mark.Kind.DISRUPTS) || function.marks().has(Mark.Kind.STARTS)) {
       var given = new HealthCheck.Gate(function, arguments, call, frame).singledOut();
       given.stream().filter(any -> given.size() == 1).forEach(node -> targets.put(frame.place(), node));
       try {
@@ -78,39 +79,84 @@ final class HealthGates {
     if (isNodeGate(function)) {
       var nodes = new HashSet<>(new HealthCheck.Gate(function, arguments, call, frame).singledOut());
       frame.node().filter(any -> nodes.isEmpty()).ifPresent(nodes::add);
-      passed.removeAll(nodes);
+      nodes.forEach(passed::remove);
       var result = body.get();
-      nodes.stream().filter(any -> HealthCheck.Gate.problem(result).isEmpty()).forEach(passed::add);
+      if (HealthCheck.Gate.problem(result).isEmpty()) {
+        nodes.forEach(node -> passed.put(node, Proofs.of(function)));
+      }
+      if (result.equals(Value.NOTHING) && !frame.isInLibrary()) {
+        new Recoveries(frame, Proofs.of(function), nodes, false).write();
+      }
       return result;
     }
     if (!HealthCheck.Gate.isCallable(function, arguments)) {
       return body.get();
     }
-    var gate = new HealthCheck.Gate(function, arguments, call, frame).withoutExceptions();
+    var gate = new HealthCheck.Gate(function, arguments, call, frame);
+    var whole = gate.ofWholeCluster();
     synchronized (this) {
-      gates.put(List.of(function, gate.group()), gate);
+      gates.put(List.of(function, whole.group()), whole);
     }
     var result = body.get();
-    if (HealthCheck.Gate.problem(result).isEmpty() && gate.arguments().equals(arguments)) {
+    // Where the library calls a module's gate, it adds its own checks to it.
+    boolean isComplete = Proofs.of(function) == Proof.LIBRARY_GATE || !frame.isInLibrary();
+    if (HealthCheck.Gate.problem(result).isEmpty() && isComplete
+        && gate.withoutExceptions().arguments().equals(arguments)) {
       var checked = new HashSet<>(HealthCheck.probed(frame));
       frame.node().filter(gate.singledOut()::contains).ifPresent(checked::add);
-      isUp(frame, gate.covered(checked), false, true);
+      new Recoveries(frame, Proofs.of(function), gate.covered(checked), false).write();
     }
     return result;
   }
 
+  DownProbes downProbes() {
+    return downProbes;
+  }
+
   /** A guard begins. It hasn't been evaluated yet, so it shows no server up. */
   void guards(Expression condition, Frame frame) {
-    asked(condition, true, false, frame);
+    collect(condition, true, frame);
   }
 
   /** The result of a {@code wait until}, {@code require} or {@code ensure}. */
   void asked(Statement check, boolean holds, Frame frame) {
     new DownNodes(frame).checked(check, holds);
-    asked(ClosingChecks.condition(check).orElseThrow(), holds, holds, frame);
+    var condition = ClosingChecks.condition(check).orElseThrow();
+    if (holds) {
+      passed(check, condition, true, frame);
+      downProbes.held(condition, frame);
+    }
+    collect(condition, holds, frame);
   }
 
-  private void asked(Expression condition, boolean holds, boolean hasHeld, Frame frame) {
+  /** A check has passed, because its condition has this value. */
+  void passed(Statement check, Expression condition, boolean value, Frame frame) {
+    if (!LookingParts.looks(condition, frame.module()) || run.ledger().state().outages().isEmpty()) {
+      return;
+    }
+    var term = Term.of(condition, frame.module());
+    var probed = HealthCheck.probed(frame);
+    if (frame.meaning(condition, value).suggestsUp() && term.reaches(HealthGates::isNodeGate)) {
+      // A condition can hold without calling its gate, or because that has failed.
+      Stream.concat(probed.stream(), frame.node().stream()).distinct().filter(passed::containsKey)
+          .forEach(node -> new Recoveries(frame, passed.getOrDefault(node, Proof.NONE), Set.of(node), false).write());
+    }
+    // A probe may still fail after a `require` in it.
+    if (!frame.looks() || Proofs.waits(check)) {
+      boolean isTolerant = probed.size() > 1 && Proofs.toleratesSome(term);
+      new Recoveries(frame, Proofs.withoutGates(check, term, value), isTolerant ? Set.of() : probed, true).write();
+    }
+  }
+
+  /** A command or a call has completed as a statement of its own. */
+  void completed(Expression statement, Frame frame) {
+    if (!frame.isInLibrary() && !frame.looks() && !run.ledger().state().outages().isEmpty()) {
+      var proof = Proofs.ofCompleted(Term.of(statement, frame.module()));
+      new Recoveries(frame, proof, HealthCheck.probed(frame), true).write();
+    }
+  }
+
+  private void collect(Expression condition, boolean holds, Frame frame) {
     if (!LookingParts.looks(condition, frame.module()) || !frame.meaning(condition, true).suggestsUp()) {
       return;
     }
@@ -119,15 +165,6 @@ final class HealthGates {
     boolean isOwn = frame.isInPlaybook();
     var term = Term.of(condition, frame.module());
     boolean isMarked = term.reaches(function -> function.marks().isNodeGate());
-    // The library marks its checks, and the call of a cluster gate records which nodes it covers.
-    boolean isUnmarked = !frame.isInLibrary() && !term.reaches(HealthGates::isGate);
-    if (hasHeld && term.reaches(HealthGates::isNodeGate)) {
-      // A condition can hold without calling its gate, or because that has failed.
-      isUp(frame, probed.stream().filter(passed::contains).collect(Collectors.toSet()),
-          frame.node().filter(passed::contains).isPresent(), true);
-    } else if (hasHeld && isUnmarked && !frame.meaning(condition.span(), List::of).equals(ChangeMeaning.DISRUPTS)) {
-      isUp(frame, probed, true, isMarked);
-    }
     if (frame.shielded() || LookingParts.usesLambdas(condition, frame.environment())) {
       return;
     }
@@ -143,28 +180,6 @@ final class HealthGates {
         frame.node().ifPresent(node -> held.put(node, asked));
       }
     }
-  }
-
-  /**
-   * A resume goes through earlier checks again, so only one after the disruptive change counts. In the work on one node, a check
-   * counts for another only if the same work disrupted it.
-   *
-   * @param isOfItem whether it counts for the loop's node, wherever it has probed
-   * @param isMarked whether a mark says that it checks health. Only then does it count after an unmarked stop, for the nodes that it has checked
-   */
-  private void isUp(Frame frame, Set<String> checked, boolean isOfItem, boolean isMarked) {
-    Place check = frame.place();
-    var status = run.ledger().state();
-    var ofThisWork = status.down(key -> frame.node().stream().allMatch(node -> key.itemNames().anyMatch(node::equals)));
-    Predicate<Place> isEarlier = key -> key.isBefore(check) || key.isUnder(check);
-    Stream
-        .concat(status.disrupted(isEarlier).stream(),
-            status.down(isEarlier).stream().filter(node -> isMarked && checked.contains(node)))
-        .distinct()
-        .filter(node -> frame.node().equals(Optional.of(node))
-            ? isOfItem || checked.contains(node)
-            : checked.contains(node) && ofThisWork.contains(node))
-        .forEach(node -> run.ledger().write(now -> new Moment.Up(now, node)));
   }
 
   private static boolean isNodeGate(CheckedFunction function) {
@@ -216,10 +231,12 @@ final class HealthGates {
         && conditions.values().stream().anyMatch(other -> other.isWide && !other.isPreflight);
   }
 
-  /** The playbook's checks of single nodes that failed on one of these. */
-  synchronized List<HealthCheck> failedOn(List<String> nodes) {
+  /** The playbook's checks of single nodes that failed on this one. Unless it may be down, only those that probed it for its health. */
+  synchronized List<HealthCheck> failedOn(String node, boolean mayBeDown) {
     return conditions.values().stream()
-        .filter(asked -> !asked.isWide && !asked.holds && asked.frame.node().filter(nodes::contains).isPresent())
+        .filter(asked -> !asked.isWide && !asked.holds && asked.frame.node().equals(Optional.of(node)))
+        .filter(asked -> mayBeDown || (asked.frame.meaning(asked.condition, true) == CheckMeaning.HEALTHY
+            && HealthCheck.probed(asked.frame).equals(Set.of(node))))
         .<HealthCheck>map(asked -> new HealthCheck.Condition(asked.condition, asked.frame, true)).toList();
   }
 }

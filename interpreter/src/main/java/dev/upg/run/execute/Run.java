@@ -377,16 +377,19 @@ public final class Run implements Stoppable {
 
   private Outcome end(Outcome outcome, Instant start) {
     var took = clock.since(start);
+    if (outcome == Outcome.SUCCEEDED) {
+      ledger.state().succeeded();
+    }
     var observed = top
         .filter(any -> cluster.lastCheck().isPresent() && (recording.aborting() || rolledBack.isPresent()))
         .flatMap(this::statusProbe);
     lastCheck = cluster.lastCheck().map(limit -> new FinalHealthCheck(run, observed.isPresent() ? OBSERVATION : limit));
     if (observed.isPresent()) {
-      lastCheck.orElseThrow().observe(observed.get());
+      lastCheck.orElseThrow().observe(observed.get(), gates);
     } else if (outcome == Outcome.SUCCEEDED) {
       // A server that dies after its own check needn't be noticed by those of the nodes behind it.
       lastCheck.ifPresent(check -> check.reportFailing(gates.heldBefore(clock.now().minus(JUST_NOW))));
-    } else if (failure.isPresent() && !gates.isEmpty()) {
+    } else if (failure.isPresent()) {
       lastCheck.ifPresent(check -> check.checkCluster(gates, program.bound()));
     }
     var status = failure.map(Diagnostic::code).map(report()::status);

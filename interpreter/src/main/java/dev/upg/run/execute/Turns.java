@@ -118,6 +118,7 @@ record Turns(RunServices run, NodeFailures nodeFailures, Pause pause, WindowChec
   }
 
   private static Optional<Value> body(Work work, Value item, Frame inside) {
+    inside.context().interpreter().beforeTurn(work.loop, inside);
     return new DownNodes(inside).turn(work.loop, item, () -> inside.run(work.loop.body()));
   }
 

@@ -4,6 +4,7 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Note;
+import dev.upg.language.meaning.Availability;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
@@ -13,6 +14,7 @@ import dev.upg.run.effect.Stopped;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.LoopList.Item;
 import dev.upg.run.execute.Turns.Work;
+import dev.upg.run.history.Outage;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
@@ -149,9 +151,14 @@ final class WindowCheck {
         .anyMatch(branch -> history.verdict(branch.parent()).isPresent())) {
       return Optional.of("this loop handles a failure");
     }
-    var down = ledger.state().down(
-        key -> key.items().stream().allMatch(item -> loop.isUnder(item) || history.isFinished(item)));
+    var down = ledger.state().down(outage -> !isPassed(outage, loop)
+        && outage.cause().items().stream().allMatch(item -> loop.isUnder(item) || history.isFinished(item)));
     return down.isEmpty() ? Optional.empty() : Optional.of(Names.of(down) + " may be down");
+  }
+
+  /** Whether this loop has stopped and started the server, without a check. Its next item would only take another down. */
+  private static boolean isPassed(Outage outage, Place loop) {
+    return outage.state() == Availability.STARTED && outage.cause().isUnder(loop);
   }
 
   private String list(Work work) {

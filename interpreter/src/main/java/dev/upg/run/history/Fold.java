@@ -144,9 +144,6 @@ final class Fold {
     edited.remove(key);
     intent.job().ifPresent(job -> jobs.put(job, intent));
     confirmations.await(attempt);
-    if (!key.isOfScope()) {
-      outages.began(attempt);
-    }
     nodes.began(attempt);
   }
 

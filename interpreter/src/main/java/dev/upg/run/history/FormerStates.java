@@ -57,7 +57,7 @@ final class FormerStates {
     var changed = new LinkedHashMap<String, Map<String, String>>();
     nodes.stream().filter(node -> node.status().state() != State.NOT_TOUCHED && !node.status().unchanged())
         .filter(node -> !node.isGivenUp() && (node.status().state() == State.MAY_BE_DOWN || isWorkedOn(node, takenDown)))
-        .sorted(Comparator.comparing(node -> node.status().state() != State.MAY_BE_DOWN))
+        .sorted(Comparator.comparing(node -> !node.isLeftDown()))
         .forEach(node -> changed.put(node.name(), Map.copyOf(parameters.getOrDefault(node.name(), Map.of()))));
     var obstacle = finalized(attempts).map(what -> "the run " + what)
         .or(() -> obstacles.entrySet().stream().filter(one -> changed.containsKey(one.getKey()))
@@ -80,6 +80,9 @@ final class FormerStates {
 
   /** If the playbook reports versions, a node without one has only served other work, such as a snapshot. */
   private boolean isWorkedOn(NodeState node, Set<String> takenDown) {
+    if (node.isOnlyPrepared()) {
+      return false;
+    }
     return parameters.containsKey(node.name()) || (parameters.isEmpty() && (takenDown.contains(node.name())
         || node.changes().stream().anyMatch(change -> change.intent().meaning().mayTakeDown())));
   }

@@ -1,9 +1,9 @@
 package dev.upg.run.history;
 
-import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.language.meaning.Availability;
 import dev.upg.run.event.ClusterStatus;
+import dev.upg.run.event.ClusterStatus.Detail;
 import dev.upg.run.event.ClusterStatus.State;
-import dev.upg.run.history.Outages.Cause;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
@@ -35,6 +35,9 @@ final class Nodes {
     boolean wasUpgraded;
     /** It was changed outside of loops, or by a helper loop. */
     boolean isChanged;
+    /** The final check has failed on it, or has even found no process. */
+    boolean isFoundDown;
+    boolean isKnownDown;
     boolean isExcluded;
     boolean isGivenUp;
     Optional<String> version = Optional.empty();
@@ -49,6 +52,8 @@ final class Nodes {
   /** In the order of the inventory. */
   private final Map<String, Work> all = new LinkedHashMap<>();
   private final Set<Work> inLoops = new LinkedHashSet<>();
+  /** A playbook that has run to its end has left its servers as it meant to. */
+  boolean hasSucceeded;
 
   Nodes(Outages outages) {
     this.outages = outages;
@@ -75,16 +80,26 @@ final class Nodes {
       case Entry.Planned loop -> loop.nodes().forEach(name -> inLoop(name).isExcluded = false);
       case Entry.Node turn -> turn(inLoop(turn.node()), turn);
       case Entry.GivenUp node -> inLoop(node.node()).isGivenUp = true;
-      case Entry.Gate gate when gate.findsUp() ->
-        around(gate.place()).ifPresent(node -> outages.end(Cause.POSSIBLE, node.name));
+      case Entry.Began process -> all.values().forEach(node -> {
+        // An abort starts nothing, but somebody else may have.
+        node.isFoundDown &= !process.how().equals("resume");
+        node.isKnownDown = false;
+      });
+      case Entry.Ended end -> hasSucceeded = end.outcome().equals("succeeded");
+      case Moment.FoundDown found -> {
+        work(found.node()).isFoundDown = true;
+        work(found.node()).isKnownDown |= found.isCertain();
+      }
+      case Moment.AllUp up -> all.values().forEach(node -> node.isFoundDown = false);
       case Entry.VersionSeen seen -> {
         work(seen.node()).version = seen.after().or(seen::before);
         work(seen.node()).versionIndex = index;
       }
       case Moment.Up up -> {
-        work(up.node()).isChanged |= outages.has(Cause.MARKED, up.node());
-        outages.end(Cause.MARKED, up.node());
-        outages.end(Cause.STOPPED, up.node());
+        if (all.containsKey(up.node()) && outages.isDown(up.node())) {
+          work(up.node()).isChanged = true;
+        }
+        outages.up(up);
       }
       case Moment.Excluded excluded -> excluded.nodes().forEach(name -> work(name).isExcluded = true);
       default -> {
@@ -102,30 +117,27 @@ final class Nodes {
       node.current.clear();
       // A turn can't vouch for a server that was taken down outside of it.
       node.takedowns.removeIf(change -> !turn.helper() && change.key.itemNames().anyMatch(node.name::equals));
-      outages.end(Cause.POSSIBLE, node.name);
+      outages.finished(node.name);
     }
   }
 
   void began(ChangeAttempt change) {
     var key = change.key;
     var meaning = change.intent.meaning();
-    boolean isMarked = meaning.equals(ChangeMeaning.DISRUPTS);
     around(key).ifPresent(node -> node.attempts.add(change));
     key.itemNames().filter(all::containsKey).skip(key.isOfScope() ? 0 : 1)
         .forEach(name -> work(name).indirect.add(change));
-    // What a scope sets and restores takes no node down, unless it is marked.
-    around(key).or(() -> change.intent.node().map(all::get)).filter(any -> isMarked || !key.isOfScope())
-        .ifPresent(node -> {
-          node.changes.add(change);
-          node.current.add(change);
-          var target = change.intent.target().filter(any -> isMarked).map(all::get).orElse(node);
-          if (meaning.mayTakeDown()) {
-            outages.add(change, isMarked ? Cause.MARKED : Cause.POSSIBLE, target.name);
-          }
-          if (meaning.takesDown()) {
-            target.takedowns.add(change);
-          }
-        });
+    var owner = around(key).or(() -> change.intent.node().map(all::get));
+    around(key).or(() -> Optional.ofNullable(all.get(change.node))).map(node -> node.name).or(change.intent::node)
+        .ifPresent(node -> outages.began(change, node));
+    // What a scope sets and restores is no work on its node, unless it is marked.
+    if (owner.isPresent() && (meaning.isDisrupts() || !key.isOfScope())) {
+      owner.get().changes.add(change);
+      owner.get().current.add(change);
+      if (meaning.takesDown()) {
+        change.intent.target().map(all::get).orElse(owner.get()).takedowns.add(change);
+      }
+    }
   }
 
   void completed(ChangeAttempt change) {
@@ -147,32 +159,61 @@ final class Nodes {
    * @param withSettings those with a scope in force
    */
   List<NodeState> states(boolean onlyInLoops, boolean isRunning, Set<String> remaining, Set<String> withSettings) {
-    return (onlyInLoops ? inLoops : all.values()).stream().map(node -> {
-      var state = state(node, isRunning, remaining.contains(node.name), withSettings.contains(node.name));
-      boolean isIdle = state == State.DONE && !node.wasUpgraded && !isAnySent(node.indirect);
-      var changes = new LinkedHashMap<Place, Change>();
-      node.attempts.stream().filter(ChangeAttempt::wasSent).forEach(one -> changes.putLast(one.key, one.change));
-      return new NodeState(
-          new ClusterStatus.Node(node.name, isIdle && node.isChanged ? State.CHANGED : state, node.version,
-              node.changes.stream().anyMatch(change -> change.wasSent() && change.index > node.versionIndex),
-              isIdle && !node.isChanged),
-          state == State.DONE, Optional.ofNullable(node.lastTurn), node.isExcluded, List.copyOf(changes.values()));
-    }).toList();
+    return (onlyInLoops ? inLoops : all.values()).stream()
+        .map(node -> describe(node, isRunning, remaining.contains(node.name), withSettings.contains(node.name)))
+        .toList();
   }
 
-  private State state(Work node, boolean isRunning, boolean hasMore, boolean hasSettings) {
-    boolean isDown = outages.has(Cause.MARKED, node.name) || outages.has(Cause.STOPPED, node.name);
+  private NodeState describe(Work node, boolean isRunning, boolean hasMore, boolean hasSettings) {
+    boolean isFinished = !hasMore && isFinished(node);
+    var state = state(node, isRunning, isFinished, hasSettings);
+    boolean isOnlyPrepared = isAnySent(node.changes) && !isAnySent(node.takedowns)
+        && node.changes.stream().allMatch(change -> !change.wasSent() || change.intent.meaning().onlyPrepares());
+    boolean isIdle = state == State.DONE && !node.wasUpgraded && !isAnySent(node.indirect);
+    if (isIdle && node.isChanged) {
+      state = State.CHANGED;
+    }
+    var detail = Optional.<Detail>empty();
+    if (state == State.CHANGED && isOnlyPrepared) {
+      state = State.NOT_TOUCHED;
+      detail = Optional.of(Detail.PREPARED_ONLY);
+    } else if (state == State.MAY_BE_DOWN && node.isKnownDown) {
+      detail = Optional.of(Detail.DOWN);
+    }
+    boolean isVersionOutdated = node.changes.stream().anyMatch(
+        change -> change.wasSent() && change.index > node.versionIndex && !change.intent.meaning().onlyPrepares());
+    var status = new ClusterStatus.Node(node.name, state, node.version, isVersionOutdated, isIdle && !node.isChanged,
+        detail);
+    var changes = new LinkedHashMap<Place, Change>();
+    node.attempts.stream().filter(ChangeAttempt::wasSent).forEach(one -> changes.putLast(one.key, one.change));
+    return new NodeState(status, isFinished, Optional.ofNullable(node.lastTurn), node.isExcluded,
+        List.copyOf(changes.values()), state == State.MAY_BE_DOWN && !mayServe(node, isFinished), isOnlyPrepared);
+  }
+
+  private boolean isFinished(Work node) {
+    boolean isDown = outages.isDown(node.name);
+    return node.isDone && !node.isGivenUp
+        && (node.wasUpgraded ? !isDown || !isAnySent(node.takedowns) : !isDown && !isAnySent(node.current));
+  }
+
+  /** Whether its last turn has ended after what can be a start, so that only a check is missing. */
+  private boolean mayServe(Work node, boolean isFinished) {
+    return node.lastTurn == Entry.Node.State.DONE && !node.isFoundDown && !isAnySent(node.current)
+        && outages.on(node.name).map(Outage::state)
+            .allMatch(state -> state == Availability.STARTED || (isFinished && state != Availability.STOPPED));
+  }
+
+  private State state(Work node, boolean isRunning, boolean isFinished, boolean hasSettings) {
     if (node.isGivenUp) {
       return State.GIVEN_UP;
     }
-    if (node.isDone && !hasMore
-        && (node.wasUpgraded ? !isDown || !isAnySent(node.takedowns) : !isDown && !isAnySent(node.current))) {
+    if (isFinished && !node.isFoundDown && (hasSucceeded || !outages.isDown(node.name))) {
       return State.DONE;
     }
     if (isRunning && node.lastTurn == Entry.Node.State.STARTED) {
       return State.IN_PROGRESS;
     }
-    if (isDown || outages.has(Cause.POSSIBLE, node.name)) {
+    if (node.isFoundDown || outages.on(node.name).findAny().isPresent()) {
       return State.MAY_BE_DOWN;
     }
     if (isAnySent(node.current) || hasSettings) {

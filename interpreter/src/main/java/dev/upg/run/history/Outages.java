@@ -1,12 +1,14 @@
 package dev.upg.run.history;
 
-import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.language.meaning.Availability;
+import dev.upg.language.meaning.Availability.Proof;
+import dev.upg.language.meaning.Availability.Transition;
 import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,138 +19,189 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The one definition of "down": the servers that a change has taken down, or may have, and that aren't known to be back. */
+/**
+ * The one record of who is down. It keeps each server's changes since it was last known to be up, and derives its {@link Availability} from
+ * those that were sent. A {@link Moment.Up} ends that list.
+ */
 final class Outages {
-  enum Cause {
-    /** A {@code @disrupts} function. A health check ends it. */
-    MARKED,
-    /** An unmarked stop. A start ends it, and so does a check after another change: one that follows directly may only wait for the stop. */
-    STOPPED,
-    /** Any other change that isn't known to be harmless. The next check ends it, and so does the end of the work. */
-    POSSIBLE
-  }
+  private record Step(ChangeAttempt change, Transition transition) {}
 
-  private static final class Outage {
-    final ChangeAttempt change;
-    final Cause cause;
-    /** Its node, or for a stop the names of all items around it. */
-    final Set<String> subject;
-    boolean mayBeBack;
-
-    Outage(ChangeAttempt change, Cause cause, Set<String> subject) {
-      this.change = change;
-      this.cause = cause;
-      this.subject = subject;
-      this.mayBeBack = change.intent.meaning().kind() == ChangeMeaning.Kind.REBOOTS;
+  private record Server(String node, Set<String> items, List<Step> steps) {
+    Optional<Outage> outage() {
+      var state = Availability.UP;
+      var cause = Place.ROOT;
+      var since = Place.ROOT;
+      for (var step : sent().toList()) {
+        var next = state.after(step.transition);
+        if (!state.isOutage() || (step.transition.beginsOutage() && !step.transition.isStart())) {
+          cause = step.change.key;
+        }
+        if (next != state || !next.isOutage() || step.transition.beginsOutage() || step.transition.isStart()) {
+          since = step.change.key;
+        }
+        state = next;
+      }
+      return state == Availability.UP ? Optional.empty() : Optional.of(new Outage(node, items, state, cause, since));
     }
 
-    boolean isStopOf(Set<String> other) {
-      return !other.isEmpty() && (subject.containsAll(other) || other.containsAll(subject));
+    Availability state() {
+      return outage().map(Outage::state).orElse(Availability.UP);
     }
 
-    String name() {
-      return change.key.itemName().filter(any -> cause == Cause.STOPPED).orElseGet(() -> subject.iterator().next());
+    Stream<Step> sent() {
+      return steps.stream().filter(step -> step.change.wasSent());
     }
   }
 
-  private final Map<Cause, List<Outage>> outages = new EnumMap<>(Cause.class);
+  private record Suspect(ChangeAttempt change, String node) {}
+
+  /** By node. One whose servers are all up has no entry. */
+  private final Map<String, List<Server>> servers = new LinkedHashMap<>();
+  /** By item, the nodes whose outages began in it. */
+  private final Map<Place, List<String>> begunIn = new HashMap<>();
   /** The stops and starts that have completed outside of loops. */
   private final List<ChangeAttempt> outsideLoops = new ArrayList<>();
-  /** By item, its last change if nothing says that it leaves the server up. */
-  private final Map<Place, ChangeAttempt> suspects = new HashMap<>();
+  /** By item, its last change if that is unknown. */
+  private final Map<Place, Suspect> suspects = new HashMap<>();
 
-  void add(ChangeAttempt change, Cause cause, String node) {
-    all(cause).add(new Outage(change, cause, Set.of(node)));
+  static Set<String> items(Place place, String node) {
+    return place.itemNames().takeWhile(name -> !name.equals(node)).collect(Collectors.toSet());
   }
 
-  private List<Outage> all(Cause cause) {
-    return outages.computeIfAbsent(cause, absent -> new ArrayList<>());
+  static boolean overlap(Set<String> some, Set<String> others) {
+    return some.containsAll(others) || others.containsAll(some);
   }
 
-  /** Follows the stops and starts. */
-  void began(ChangeAttempt change) {
-    var subject = subject(change);
+  /** A change in the work on this node has begun. */
+  void began(ChangeAttempt change, String node) {
+    var transition = transition(change, node);
+    if (!change.key.isOfScope()) {
+      suspects.remove(change.branch);
+    }
+    if (transition == Transition.MAY_STOP || transition == Transition.MAY_STOP_OR_START) {
+      suspects.put(change.branch, new Suspect(change, node));
+    }
+    if (transition != Transition.NONE) {
+      add(new Step(change, transition), subject(change, transition, node));
+    }
+  }
+
+  /** A scope is about a setting, unless it is marked, or stops the server whose turn it is. What it restores begins no outage. */
+  private static Transition transition(ChangeAttempt change, String node) {
     var meaning = change.intent.meaning();
-    var stops = all(Cause.STOPPED);
-    stops.forEach(outage -> outage.mayBeBack |= outage.isStopOf(subject));
-    suspects.remove(change.branch);
-    switch (meaning.kind()) {
-      case STARTS, RESTARTS -> stops.removeIf(outage -> outage.isStopOf(subject));
-      case STOPS, REBOOTS -> {
-        if (!meaning.isMarked()) {
-          stops.add(new Outage(change, Cause.STOPPED, subject));
-        }
-      }
-      default -> {
-        if (meaning.mayTakeDown()) {
-          suspects.put(change.branch, change);
-        }
-      }
+    var transition = meaning.transition();
+    if (!change.key.isOfScope() || meaning.isDisrupts()) {
+      return transition;
+    }
+    if (transition.isStart()) {
+      return Transition.STARTS;
+    }
+    boolean stopsOwn = transition == Transition.STOPS && change.node.equals(node)
+        && change.intent.node().equals(Optional.of(node)) && change.hasBegun();
+    return stopsOwn || transition == Transition.MAY_STOP_OR_START ? transition : Transition.NONE;
+  }
+
+  /** A start without a marked target is for a server that this item has stopped: on the node that runs it, or else on the only such node. */
+  private String subject(ChangeAttempt change, Transition transition, String node) {
+    if (change.intent.target().isPresent()) {
+      return change.intent.target().get();
+    }
+    if (!change.branch.isItem() || (transition != Transition.STARTS && transition != Transition.MAY_STOP_OR_START)) {
+      return node;
+    }
+    var stopped = begunIn.getOrDefault(change.branch, List.of()).stream().distinct().filter(this::isDown).toList();
+    return change.intent.node().filter(stopped::contains)
+        .orElse(stopped.size() == 1 && !isDown(node) ? stopped.getFirst() : node);
+  }
+
+  private void add(Step step, String node) {
+    var key = step.change.key;
+    boolean isOwnTurn = key.itemNames().anyMatch(node::equals);
+    // A mark that names the node from another's turn says nothing of its items.
+    var items = isOwnTurn || step.change.intent.target().isEmpty() ? items(key, node) : Set.<String>of();
+    var concerned = of(node).filter(server -> overlap(server.items, items)).toList();
+    if (key.isOfScope() && !step.transition.beginsOutage()) {
+      concerned.stream().filter(server -> server.state().isOutage()).forEach(server -> server.steps.add(step));
+      return;
+    }
+    concerned.forEach(server -> server.steps.add(step));
+    if (step.transition.beginsOutage()) {
+      begunIn.computeIfAbsent(step.change.branch, item -> new ArrayList<>()).add(node);
+    }
+    if (concerned.isEmpty()
+        || (step.transition.beginsOutage() && concerned.stream().noneMatch(server -> server.items.equals(items)))) {
+      servers.computeIfAbsent(node, name -> new ArrayList<>())
+          .add(new Server(node, items, new ArrayList<>(List.of(step))));
     }
   }
 
   void held(Entry.Gate gate) {
     var place = gate.place();
-    if (gate.findsUp()) {
-      var names = names(place);
-      all(Cause.STOPPED).removeIf(outage -> outage.mayBeBack
-          && (outage.isStopOf(names) || place.branch().equals(outage.change.branch)));
-    } else if (gate.meaning() == CheckMeaning.STOPPED) {
-      Optional.ofNullable(suspects.remove(place.branch())).filter(change -> change.key.isBefore(place))
-          .ifPresent(change -> all(Cause.STOPPED).add(new Outage(change, Cause.STOPPED, subject(change))));
+    if (gate.meaning() == CheckMeaning.STOPPED) {
+      var suspect = suspects.remove(place.branch());
+      if (suspect != null && suspect.change.key.isBefore(place) && !suspect.change.key.isOfScope()) {
+        add(new Step(suspect.change, Transition.STOPS), suspect.node);
+      }
+    } else if (gate.findsUp()) {
+      Stream.concat(place.itemNames(), begunIn.getOrDefault(place.branch(), List.of()).stream())
+          .forEach(node -> end(node, server -> isEndedInOlderJournal(server, place)));
     }
   }
 
-  void end(Cause cause, String node) {
-    all(cause).removeIf(outage -> outage.subject.contains(node));
+  /** Up to 0.3.0, only a marked outage got a {@link Moment.Up}. */
+  private static boolean isEndedInOlderJournal(Server server, Place check) {
+    return server.steps.stream().map(step -> step.change.intent.meaning())
+        .allMatch(meaning -> meaning.onServer().isEmpty() && !meaning.isDisrupts())
+        && server.outage().filter(outage -> outage.concerns(check) && outage.state().isUpAfter(Proof.WAIT)).isPresent();
   }
 
-  void clear() {
-    outages.clear();
+  void up(Moment.Up up) {
+    end(up.node(), server -> up.items().map(items -> server.items.equals(Set.copyOf(items))).orElse(true));
   }
 
-  /** A change outside of loops has no work that could end. */
+  /** The work on a node has ended. That settles its unknown commands, but no outage. */
+  void finished(String node) {
+    end(node, server -> !server.state().isOutage());
+  }
+
+  /** A change outside of loops is a work of its own. */
   void completedOutsideLoops(ChangeAttempt change) {
-    all(Cause.POSSIBLE).removeIf(outage -> outage.change.key.equals(change.key));
-    if (change.intent.meaning().takesDown() || change.intent.meaning().kind() == ChangeMeaning.Kind.STARTS) {
+    change.intent.node().ifPresent(node -> end(node, server -> !server.state().isOutage()
+        && server.sent().allMatch(step -> step.change.key.equals(change.key))));
+    var meaning = change.intent.meaning();
+    if (meaning.takesDown() || meaning.transition().isStart()) {
       outsideLoops.add(change);
     }
   }
 
-  private static Set<String> names(Place place) {
-    return place.itemNames().collect(Collectors.toSet());
+  private void end(String node, Predicate<Server> isUp) {
+    servers.computeIfPresent(node, (name, all) -> all.removeIf(isUp) && all.isEmpty() ? null : all);
   }
 
-  private static Set<String> subject(ChangeAttempt change) {
-    return change.key.itemName().isPresent() ? names(change.key) : Set.of(change.intent.node().orElse(""));
+  void clear() {
+    servers.clear();
   }
 
-  /** The changes since which a server may be down: for any cause, or because a check has failed on them. */
+  private Stream<Server> of(String node) {
+    return servers.getOrDefault(node, List.of()).stream();
+  }
+
+  Stream<Outage> on(String node) {
+    return of(node).flatMap(server -> server.outage().stream());
+  }
+
+  boolean isDown(String node) {
+    return on(node).anyMatch(outage -> outage.state().isOutage());
+  }
+
+  Stream<Outage> all() {
+    return servers.keySet().stream().flatMap(this::on);
+  }
+
+  /** The changes since which a server may be down, also because a check has failed on them. */
   Stream<ChangeAttempt> changes() {
-    return Stream.concat(Stream.of(Cause.values()).flatMap(this::with).map(outage -> outage.change)
+    return Stream.concat(servers.keySet().stream().flatMap(this::of).flatMap(Server::sent).map(Step::change)
         .sorted(Comparator.comparingInt(change -> change.index)),
         outsideLoops.stream().filter(change -> change.isDoubted && change.isUnchecked));
-  }
-
-  private Stream<Outage> with(Cause cause) {
-    return all(cause).stream().filter(outage -> outage.change.wasSent());
-  }
-
-  boolean has(Cause cause, String node) {
-    return with(cause).anyMatch(outage -> outage.subject.contains(node));
-  }
-
-  /** The nodes whose last marked outage began at such a place. */
-  Stream<String> marked(Predicate<Place> by) {
-    var last = new LinkedHashMap<String, Place>();
-    with(Cause.MARKED).forEach(outage -> last.put(outage.name(), outage.change.key));
-    return last.entrySet().stream().filter(node -> by.test(node.getValue())).map(Map.Entry::getKey);
-  }
-
-  /** The same with the servers that were stopped there, except on those nodes. */
-  Stream<String> down(Predicate<Place> by, Predicate<String> except) {
-    return Stream.concat(marked(by).filter(except.negate()), with(Cause.STOPPED)
-        .filter(outage -> by.test(outage.change.key) && outage.subject.stream().noneMatch(except)).map(Outage::name))
-        .distinct();
   }
 }

@@ -46,6 +46,7 @@ import java.util.function.Function;
  * @param files the SHA-256 of each local file that it has read, by name
  * @param reached the nodes that its changes may have reached
  * @param inputs those that it started with, then those of later processes
+ * @param allNodes in the order of the inventory
  */
 public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> processes, State state, Instant last,
     String why, List<NodeState> nodes, List<OpenScope> scopes, List<Entry.Intent> cut, List<Entry.Skipped> skipped,
@@ -53,7 +54,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     List<Entry.GivenUp> givenUp, List<Entry.Edited> edited, Optional<Cause> cause, Optional<String> waitingFor,
     List<ClusterStatus.Option> options, Optional<WayBack> wayBack, Optional<String> finalized, List<String> inherited,
     List<RunEvent.Accepted> accepted, List<RunEvent.Remarked> remarks, Map<String, String> files, Set<String> reached,
-    List<RunInputs> inputs) {
+    List<RunInputs> inputs, List<NodeState> allNodes) {
 
   /** Before the name of a secret parameter among the facts of a run. */
   public static final String SECRET = "secret ";
@@ -116,7 +117,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
         ended.flatMap(Entry.Ended::cause).filter(any -> !held),
         ended.flatMap(Entry.Ended::waitingFor).filter(any -> !held), ended.map(Entry.Ended::options).orElse(List.of()),
         run.wayBack(), run.finalized(), run.inherited(), run.accepted(), run.remarks(), run.files(),
-        run.changedNodes(Place.ROOT), processes.inputs);
+        run.changedNodes(Place.ROOT), processes.inputs, run.nodes(held));
   }
 
   public RunSummary summary() {

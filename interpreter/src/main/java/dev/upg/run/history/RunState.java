@@ -200,14 +200,24 @@ public final class RunState {
     return fold.remaining.nodes(true).stream().allMatch(name -> name.equals(node) || fold.givenUp.containsKey(name));
   }
 
-  /** The nodes that a {@code @disrupts} function at such a place has taken down, and that haven't passed a health check since. */
-  public synchronized List<String> disrupted(Predicate<Place> by) {
-    return fold.outages.marked(by).toList();
+  /** The servers that aren't known to be up. */
+  public synchronized List<Outage> outages() {
+    return fold.outages.all().toList();
   }
 
-  /** The same with the servers that unmarked commands have stopped, and without the nodes that were given up. */
-  public synchronized List<String> down(Predicate<Place> by) {
-    return fold.outages.down(by, fold.givenUp::containsKey).toList();
+  /** The nodes of those that are known to have gone down, without the nodes that were given up. */
+  public synchronized List<String> down(Predicate<Outage> isWanted) {
+    return fold.outages.all().filter(outage -> outage.state().isOutage() && isWanted.test(outage)).map(Outage::node)
+        .filter(node -> !fold.givenUp.containsKey(node)).distinct().toList();
+  }
+
+  public synchronized boolean isFinished(Place item) {
+    return tree.isFinished(item);
+  }
+
+  /** The playbook has run to its end. The entry that says so is written only after the summary. */
+  public synchronized void succeeded() {
+    fold.nodes.hasSucceeded = true;
   }
 
   /**
@@ -233,7 +243,7 @@ public final class RunState {
 
   /** Whether there is a server that is {@link #down}, or a node whose work was interrupted after an unchecked change. */
   public boolean isAnyDown() {
-    return !down(key -> true).isEmpty()
+    return !down(outage -> true).isEmpty()
         || nodes(false).stream().anyMatch(node -> node.status().state() == State.MAY_BE_DOWN);
   }
 

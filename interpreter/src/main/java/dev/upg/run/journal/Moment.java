@@ -33,8 +33,11 @@ public sealed interface Moment extends Entry.Unplaced {
   /** The run was asked to stop. */
   record Stopping(Instant at, String by) implements Moment {}
 
-  /** A node has passed a check after a disruptive change. */
-  record Up(Instant at, String node) implements Moment {}
+  /** A check has found a server up again. {@code items} say which server of the node; without them, all are up. */
+  record Up(Instant at, String node, Optional<List<String>> items) implements Moment {}
+
+  /** At the end, a node failed its own check. That is certain to mean down only if its server has no process. */
+  record FoundDown(Instant at, String node, boolean isCertain) implements Moment {}
 
   /** At the end, the cluster was healthy and every server responded. */
   record AllUp(Instant at) implements Moment {}

@@ -61,7 +61,7 @@ public record OlderMoment(Instant at, String what, String text) {
       }
       case "went-on" -> new Moment.PauseEnded(at, text);
       case "stopping" -> new Moment.Stopping(at, text);
-      case "up" -> new Moment.Up(at, text);
+      case "up" -> new Moment.Up(at, text, Optional.empty());
       case "all-up" -> new Moment.AllUp(at);
       case "last-check" -> new Moment.LastCheck(at, text.lines().toList());
       case "excluded" -> new Moment.Excluded(at, text.lines().toList());

@@ -128,6 +128,23 @@ public record Place(List<Step> steps) implements Comparable<Place> {
         && other.steps.get(at) instanceof Step.Statement two && one.index() < two.index();
   }
 
+  /** Whether this is in a part of a statement that runs before the other's: {@code enter}, its block, and then a handler or {@code leave}. */
+  public boolean isInEarlierPartThan(Place other) {
+    int at = shared(other);
+    return at < Math.min(depth(), other.depth()) && after(at).partOrder() < other.after(at).partOrder();
+  }
+
+  private int partOrder() {
+    var part = steps.getFirst() instanceof Step.Scope && depth() > 1 ? steps.get(1) : steps.getFirst();
+    if (part == Step.Part.ENTER) {
+      return 0;
+    }
+    if (part == Step.Part.RESCUE) {
+      return 2;
+    }
+    return part == Step.Part.LEAVE || part == Step.Part.ALWAYS ? 3 : 1;
+  }
+
   /** Whether this is in a block of the statement that evaluates an effect, such as a branch of the {@code if} that probes. */
   public boolean isInBlockOf(Place effect) {
     int at = shared(effect);

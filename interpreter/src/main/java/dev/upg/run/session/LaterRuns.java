@@ -1,7 +1,6 @@
 package dev.upg.run.session;
 
 import dev.upg.run.eval.DownNodes;
-import dev.upg.run.event.ClusterStatus.State;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.RunFiles;
@@ -39,10 +38,10 @@ public record LaterRuns(RunRecord undone, List<RunRecord> runs) {
   /** The nodes that the run or one of its rollbacks may have left down, unless a later rollback has finished them. */
   public List<String> mayBeDown() {
     var down = new LinkedHashSet<String>();
-    Stream.concat(Stream.of(undone), rollbacks()).flatMap(run -> run.status().nodes().stream()).forEach(node -> {
-      if (node.state() == State.MAY_BE_DOWN) {
+    Stream.concat(Stream.of(undone), rollbacks()).flatMap(run -> run.allNodes().stream()).forEach(node -> {
+      if (node.isLeftDown()) {
         down.add(node.name());
-      } else if (node.state() == State.DONE && !node.unchanged()) {
+      } else if (node.isDone()) {
         down.remove(node.name());
       }
     });

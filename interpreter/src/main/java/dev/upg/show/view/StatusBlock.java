@@ -104,7 +104,7 @@ public final class StatusBlock {
     boolean isKnown = !node.changedSince();
     var version = node.version().map(Cells::oneLine).filter(text -> isKnown || node.state() != ClusterStatus.State.DONE)
         .map(text -> (isKnown ? "" : "was ") + text + ", ").orElse("");
-    return version + node.word();
+    return version + node.label();
   }
 
   /** A command is never broken. If a remark doesn't fit beside its command, it goes below. */

@@ -154,7 +154,7 @@ final class Summary {
       table.row(Cell.of(Cells.visible(name)),
           isExcluded
               ? new Cell(row.isUpToDate ? "up to date" : "skipped", Style.DIM)
-              : new Cell(node.word(), StatusBlock.style(node)),
+              : new Cell(node.label(), StatusBlock.style(node)),
           Cell.of((row.after.isEmpty() && row.before.isPresent() && node.changedSince() ? "was " : "")
               + version(row)),
           Cell.of(row.took.isZero() ? "" : TimeText.whole(row.took)),

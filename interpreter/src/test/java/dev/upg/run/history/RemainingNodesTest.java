@@ -95,7 +95,7 @@ final class RemainingNodesTest {
     finish("1", "a");
     finish("1", "b");
     assertEquals(List.of(DONE, ClusterStatus.State.MAY_BE_DOWN), states());
-    entries.add(new Moment.Up(AT, "b"));
+    entries.add(new Moment.Up(AT, "b", Optional.empty()));
     assertEquals(List.of(DONE, DONE), states());
   }
 

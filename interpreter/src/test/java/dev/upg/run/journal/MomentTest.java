@@ -23,7 +23,7 @@ final class MomentTest {
       entry(line("answered", "no ops@c beforehand "), new Moment.GivenAnswer(AT, false, "ops@c", true, "")),
       entry(line("went-on", "a"), new Moment.PauseEnded(AT, "a")),
       entry(line("stopping", "Ctrl-C"), new Moment.Stopping(AT, "Ctrl-C")),
-      entry(line("up", "a"), new Moment.Up(AT, "a")),
+      entry(line("up", "a"), new Moment.Up(AT, "a", Optional.empty())),
       entry(line("all-up", ""), new Moment.AllUp(AT)),
       entry(line("excluded", "a\nb"), new Moment.Excluded(AT, List.of("a", "b"))),
       entry(line("healthy", "ok()"), new Moment.Health(AT, Moment.Health.Kind.HEALTHY, "ok()")),

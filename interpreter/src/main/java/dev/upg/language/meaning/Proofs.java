@@ -1,0 +1,99 @@
+package dev.upg.language.meaning;
+
+import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.Mark;
+import dev.upg.language.command.CommandTable;
+import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.meaning.Availability.Proof;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Expression.BinaryOperator;
+import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.WaitUntil;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides how well a check shows a server up. Its form and its marks count. Its names can only rule it out. */
+public final class Proofs {
+  private static final Set<BinaryOperator> BOUNDS = Set.of(BinaryOperator.LESS, BinaryOperator.LESS_OR_EQUAL,
+      BinaryOperator.GREATER, BinaryOperator.GREATER_OR_EQUAL);
+
+  private Proofs() {}
+
+  /** The most that a check can show: if the gates in its condition pass, and cover the server. */
+  public static Proof atBest(Statement check, Term condition) {
+    if (Checks.meaning(condition, true).suggestsUp()) {
+      for (var proof : List.of(Proof.LIBRARY_GATE, Proof.GATE)) {
+        if (condition.reaches(function -> of(function) == proof)) {
+          return proof;
+        }
+      }
+    }
+    return withoutGates(check, condition, true);
+  }
+
+  /** What a call of this function shows of the servers that it covers, if it passes. */
+  public static Proof of(CheckedFunction function) {
+    if (!isGate(function) || function.marks().covered().equals(Optional.of(List.of()))) {
+      return Proof.NONE;
+    }
+    return Transitions.isInLibrary(function.declaration().span()) ? Proof.LIBRARY_GATE : Proof.GATE;
+  }
+
+  /** What the parts of a condition show that call no gate. {@code wanted} is the value with which it has passed. */
+  public static Proof withoutGates(Statement check, Term condition, boolean wanted) {
+    var meaning = Checks.meaning(condition, wanted);
+    if (Transitions.isInLibrary(check.span())) {
+      return meaning.suggestsUp() ? Proof.RESPONSE : Proof.NONE;
+    }
+    if (meaning == CheckMeaning.STOPPED) {
+      return Proof.NONE;
+    }
+    return required(condition, wanted).filter(part -> !part.reaches(Proofs::isGate))
+        .map(part -> Checks.proof(part, wanted, waits(check))).max(Proof::compareTo).orElse(Proof.NONE);
+  }
+
+  /** The parts that must each have the wanted value. */
+  private static Stream<Term> required(Term condition, boolean wanted) {
+    if (condition.node() instanceof Expression.Binary both
+        && both.operator() == (wanted ? BinaryOperator.AND : BinaryOperator.OR)) {
+      return Stream.of(both.left(), both.right()).flatMap(side -> required(condition.at(side), wanted));
+    }
+    return Stream.of(condition);
+  }
+
+  /** What a user's statement shows by completing: a probe that is there for its exit status, or a command that ends with a check. */
+  public static Proof ofCompleted(Term expression) {
+    if (expression.node() instanceof Expression.RemoteCommand command) {
+      var programs = Changes.programs(command);
+      if (programs.isEmpty() || !command.accept().isEmpty()) {
+        return Proof.NONE;
+      }
+      var last = programs.getLast();
+      boolean checks = CommandTable.BUILT_IN.is(Trait.CHECKS, last) || programs.stream().anyMatch(one -> one.isPolled())
+          || (!command.changes() && !CommandTable.BUILT_IN.is(Trait.PRINTS, last));
+      return checks ? Proof.WEAK : Proof.NONE;
+    }
+    boolean asserts = !expression.isChange() && !expression.reaches(Proofs::isGate)
+        && expression.callee().isPresent() && Checks.proof(expression, true, false) != Proof.NONE;
+    return asserts ? Proof.WEAK : Proof.NONE;
+  }
+
+  /** Whether the check waits, as one does for a server and not for a file. */
+  public static boolean waits(Statement check) {
+    return check instanceof WaitUntil || (check instanceof Statement.Ensure ensure && ensure.timeout().isPresent());
+  }
+
+  /** Whether a condition can hold although some of the nodes that it probes fail, as one for a quorum does. */
+  public static boolean toleratesSome(Term condition) {
+    return condition.parts().stream()
+        .anyMatch(part -> part.node() instanceof Expression.Binary bound && BOUNDS.contains(bound.operator())
+            && Stream.of(bound.left(), bound.right()).anyMatch(side -> part.at(side).value().calls("count", "size")))
+        || condition.calls("any");
+  }
+
+  private static boolean isGate(CheckedFunction function) {
+    return function.marks().has(Mark.Kind.GATE);
+  }
+}

@@ -1,0 +1,136 @@
+package dev.upg.language.meaning;
+
+import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.Mark;
+import dev.upg.language.command.CommandTable;
+import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.command.Invocation;
+import dev.upg.language.library.Library;
+import dev.upg.language.meaning.Availability.Transition;
+import dev.upg.language.meaning.ChangeMeaning.Kind;
+import dev.upg.language.source.Span;
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what each change of one program does to its server's {@link Availability}. Marks add to the table of commands. Thread-safe. */
+public final class Transitions {
+  private final CheckedModule playbook;
+  private volatile @Nullable Boolean hasKnownStart;
+
+  Transitions(CheckedModule playbook) {
+    this.playbook = playbook;
+  }
+
+  /**
+   * Classifies a change.
+   *
+   * @param around the functions whose marks apply, the outermost first
+   * @param programs what it runs; empty in the library, where only marks count
+   */
+  Transition of(List<CheckedFunction> around, Span at, List<Invocation> programs) {
+    var unmarked = isInLibrary(at) ? Transition.NONE : of(programs);
+    var marked = around.reversed().stream().filter(function -> disrupts(function) || starts(function)).findFirst();
+    if (marked.isEmpty() || unmarked.beginsOutage()) {
+      return unmarked;
+    }
+    var function = marked.get();
+    if (followsStart(function, at)) {
+      return unmarked;
+    }
+    if (unmarked == Transition.STARTS) {
+      return Transition.RESTARTS;
+    }
+    if (starts(function) && !hasOwnStart(function)) {
+      return Transition.RESTARTS;
+    }
+    if (!disrupts(function)) {
+      return unmarked;
+    }
+    return isInLibrary(function.declaration().span()) ? Transition.STOPS : Transition.DISRUPTS;
+  }
+
+  private Transition of(List<Invocation> programs) {
+    var table = CommandTable.BUILT_IN;
+    var guess = new ChangeMeaning(Changes.of(programs, table), false).transition();
+    if (guess == Transition.MAY_STOP_OR_START
+        && (programs.stream().allMatch(program -> table.is(Trait.NEVER_STARTS, program)) || hasKnownStart())) {
+      return Transition.MAY_STOP;
+    }
+    return guess;
+  }
+
+  /** Whether upg recognizes a start in the program. If so, no unknown command is taken for one. */
+  public boolean hasKnownStart() {
+    var known = hasKnownStart;
+    if (known == null) {
+      known = has(Term.of(playbook.unit(), playbook), function -> starts(function) && !disrupts(function),
+          kind -> kind == Kind.STARTS);
+      hasKnownStart = known;
+    }
+    return known;
+  }
+
+  /** Whether this code takes a server down, and has no start that upg recognizes. */
+  public static boolean onlyStops(Term code) {
+    return has(code, Transitions::disrupts, kind -> kind == Kind.STOPS) && !hasStart(code);
+  }
+
+  /** Whether upg recognizes which part of a user's function is the start. */
+  private static boolean hasOwnStart(CheckedFunction function) {
+    return statements(function).stream().anyMatch(Transitions::hasStart);
+  }
+
+  /** Whether a user's function reaches this change only after that start, as it does a cleanup. Its marks are about the changes up to there. */
+  private static boolean followsStart(CheckedFunction function, Span at) {
+    for (var statement : statements(function)) {
+      if (statement.node().span().contains(at)
+          || statement.reaches(called -> called.declaration().span().contains(at))) {
+        return false;
+      }
+      if (hasStart(statement)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static List<Term> statements(CheckedFunction function) {
+    if (function.declaration() instanceof Declaration.Function declared && !isInLibrary(declared.span())) {
+      return declared.body().stream().flatMap(body -> body.statements().stream())
+          .map(statement -> Term.of(statement, function.module())).toList();
+    }
+    return List.of();
+  }
+
+  private static boolean hasStart(Term code) {
+    return has(code, Transitions::starts, kind -> new ChangeMeaning(kind, false).transition().isStart());
+  }
+
+  /** Whether the code reaches such a function, or such a command outside the library. */
+  private static boolean has(Term code, Predicate<CheckedFunction> isMarked, Predicate<Kind> isWanted) {
+    return hasCommand(code, isWanted) || code.reaches(
+        function -> isMarked.test(function) || hasCommand(Term.of(function.declaration(), function.module()), isWanted));
+  }
+
+  private static boolean hasCommand(Term code, Predicate<Kind> isWanted) {
+    return !isInLibrary(code.node().span()) && Children.all(code.node(), Expression.RemoteCommand.class).stream()
+        .filter(Expression.RemoteCommand::changes).map(Changes::of).anyMatch(isWanted);
+  }
+
+  private static boolean disrupts(CheckedFunction function) {
+    return function.marks().has(Mark.Kind.DISRUPTS);
+  }
+
+  private static boolean starts(CheckedFunction function) {
+    return function.marks().has(Mark.Kind.STARTS);
+  }
+
+  static boolean isInLibrary(Span code) {
+    return code.file().name().startsWith(Library.PREFIX);
+  }
+}

@@ -1,0 +1,19 @@
+package dev.upg.run.history;
+
+import dev.upg.language.meaning.Availability;
+import dev.upg.run.journal.Place;
+import java.util.Set;
+
+/**
+ * A server that isn't known to be up.
+ *
+ * @param items the loop items inside the node's turn, which distinguish several servers on one node
+ * @param cause the change that took it down, or may have
+ * @param since the change that a check must follow in order to count
+ */
+public record Outage(String node, Set<String> items, Availability state, Place cause, Place since) {
+  /** Whether a statement there can be about this server, and isn't about another of its node. */
+  public boolean concerns(Place place) {
+    return Outages.overlap(items, Outages.items(place, node));
+  }
+}
