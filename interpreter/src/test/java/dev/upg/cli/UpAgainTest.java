@@ -1,0 +1,135 @@
+package dev.upg.cli;
+
+import static dev.upg.cli.CommandsInFolder.assertEnds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.upg.Gate;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A stopped server is up again only after a start and a check, and the summary says what is known of one that isn't. */
+@Gate
+final class UpAgainTest {
+  private static final String HALT = "## @disrupts; action halt(n: Server) { <off> }; ";
+  private ToyStore store;
+
+  @BeforeEach
+  void start(@TempDir Path root) throws IOException {
+    store = ToyStore.in(root);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"port_closed", "terminated", "ready_for_upgrade", "ok", "xyzzy"})
+  void noNameMakesAWaitForAStopAHealthCheck(String name) throws IOException {
+    var result = store.play(HALT + "probe NAME(n: Server) -> bool { return quiet(n) }; foreach n in kv { halt(n); [NAME(n)] }; fail \"x\""
+        .replace("NAME", name));
+    assertEquals(Set.of("a", "b"), ToyStore.reported(result), result.seen());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"foreach n in kv { <stop>; <unpack>; [quiet(n)]; require n != kv[0]; <start> }",
+      "foreach n in kv { <stop>; remote n \"echo 2.0\"; [quiet(n)]; fail \"x\" }",
+      "foreach n in kv { <stop>; <unpack>; require quiet(n); fail \"x\" }",
+      "foreach n in kv { <stop>; <start>; if n != kv[0] { [fine(n)]; fail \"x\" } }",
+      "foreach n in kv { <restart> }; require kv.count(n -> fine(n)) >= 1; require fine(kv[1]); fail \"x\"",
+      "probe unit_exists(n: Server) -> bool { return fine(n) }; foreach n in kv { <off>; [not unit_exists(n)]; fail \"x\" }",
+      "probe lagging(n: Server) -> bool { return fine(n) }; foreach n in kv { <restart>; require not lagging(n); fail \"x\" }",
+      "## @gate; probe quorum() -> bool { return fine(kv[1]) }; foreach n in kv { <stop>; require quorum(); fail \"x\" }",
+      "scope still(n: Server) { enter { <stop> }; leave { <start> } }; foreach n in kv { with still(n) { say \"in\" }; fail \"x\" }",
+      "scope out(n: Server) { enter { <drop> }; leave { <add>; [quiet(n)] } }; foreach n in kv { with out(n) { <restart>; fail \"x\" } }",
+      HALT + "foreach n in kv { <cycle>; require n != kv[0]; halt(n) }"})
+  void theServerThatIsDownIsReported(String playbook) throws IOException {
+    store.breakStartOf("a");
+    var result = store.play(playbook);
+    assertEquals(Set.of("a"), store.down());
+    assertEquals(Set.of("a"), ToyStore.reported(result), result.seen());
+    assertEquals(Set.of("a"), ToyStore.reported(store.upg("show")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"foreach n in kv { <restart>; [fine(n)] }", "foreach n in kv { <stop>; <on>; [fine(n)] }",
+      "foreach n in kv { <stop> }; foreach n in kv { <start> }; require kv.all(n -> fine(n))",
+      "foreach n in kv { <restart>; if not fine(n) { fail \"down\" } }",
+      "foreach n in kv { <restart>; probe n in n.home \"test -e up\" }",
+      "foreach n in kv { require kv.all(other -> fine(other)); <restart> }; require fine(kv[1])",
+      "foreach pair in [kv] { foreach n in pair { <restart> }; foreach n in pair { [fine(n)] } }",
+      "record Job { on: Server }; foreach job in kv.map(one -> Job(one)) { let n = job.on; <restart>; [fine(n)] }",
+      "scope still(n: Server) { enter { <stop> }; leave { <start> } }; foreach n in kv { with still(n) { <unpack> }; [fine(n)] }",
+      HALT + "foreach n in kv { halt(n); [quiet(n)]; <start>; [not quiet(n)] }",
+      "## @disrupts; action all(n: Server) { <off>; <start>; [fine(n)]; <tidy> }; foreach n in kv { all(n) }",
+      "## @disrupts; ## @starts; action bounce(n: Server) { <cycle> }; foreach n in kv { bounce(n); require fine(n) }"})
+  void aStartAndACheckEndTheOutage(String playbook) throws IOException {
+    var result = store.play(playbook + "; fail \"the end\"");
+    assertEnds(result, 3, "the end");
+    assertEquals(Set.of(), ToyStore.reported(result), result.seen());
+  }
+
+  @Test
+  void aResumeThatPassesTheWaitForTheStopAgainEndsNoOutage() throws IOException {
+    store.breakStartOf("a");
+    store.play("foreach n in kv { <stop>; [quiet(n)]; <start>; fail \"x\" }");
+    assertEquals(Set.of("a"), ToyStore.reported(store.upg("resume")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"<restart>; [healthy(n)]", "<stop>; require n != kv[0]; <start>; [healthy(n)]",
+      "<restart>; [quiet(n)]; [healthy(n)]"})
+  void theHealthCheckFailsOnAServerThatIsDown(String turn) throws IOException {
+    store.breakStartOf("a");
+    assertEnds(store.play("foreach n in kv { require kv.all(other -> other == n or healthy(other)); " + turn + " }"), 3,
+        "a: may be down", "health check FAILS: healthy(n) on a");
+  }
+
+  @Test
+  void aWaitForAStopThatStillHoldsFailsTheHealthCheck() throws IOException {
+    assertEnds(store.play("probe running(n: Server) -> bool { return fine(n) }; foreach n in kv { <stop>; [not running(n)] }; fail \"x\""),
+        3, "health check FAILS: a: `not running(n)` still holds; also b");
+  }
+
+  @Test
+  void aMarkedProbeKnowsThatAServerIsDown() throws IOException {
+    assertEnds(store.play(HALT + "## @down; probe gone(n: Server) -> bool { return quiet(n) }; foreach n in kv { halt(n); fail \"x\" }"),
+        3, "a: down", "health check FAILS: a: the server is not running");
+    assertEnds(store.upg("show", "--format", "json"), 0, "\"may be down\"");
+  }
+
+  @Test
+  void aNodeThatWasOnlyPreparedOrBackedUpNeedsNoRollback() throws IOException {
+    var result = store.play("""
+        ## @step backup
+        action save(n: Server) { <dump> }
+        ## @prepares
+        action send(n: Server) { <unpack> }
+        save(kv[1])
+        foreach n in kv { report.version(n, from: version("1.0")); send(n); require fine(n); fail "x" }""");
+    assertEnds(result, 3, "a: 1.0, unfinished", "b: prepared only");
+    assertFalse(result.seen().contains("upg rollback"), result.seen());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"<stop>", "halt(n)", "if fine(n) { halt(n) }", "<stop>; <unpack>"})
+  void aRollbackTakesNoWaitForAStopForARecovery(String stop) throws IOException {
+    store.breakStartOf("b");
+    store.play("foreach n in kv { <restart>; [fine(n)] }");
+    store.write("back.upg", HALT + "foreach n in kv { " + stop + "; [quiet(n)] }; foreach n in kv { <start>; [fine(n)] }");
+    assertEnds(store.upg("rollback", "--yes", "--format", "json"), 3, "UPG9023");
+    assertEquals(Set.of("b"), store.down());
+  }
+
+  @Test
+  void aServerThatOnlyLacksACheckIsNotStoppedBeforeOneThatIsDown() throws IOException {
+    store.breakStartOf("b");
+    store.play("foreach n in kv { <restart>; if n == kv[1] { [fine(n)] } }");
+    store.breakStartOf("a");
+    store.write("back.upg", "foreach n in kv { <restart>; [fine(n)] }");
+    assertEnds(store.upg("rollback", "--yes"), 3);
+    assertEquals(Set.of("b"), store.down());
+  }
+}
