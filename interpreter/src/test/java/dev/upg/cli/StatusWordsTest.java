@@ -130,7 +130,7 @@ class StatusWordsTest extends CommandsInFolder {
     assertHas(play("""
         foreach node in kv {
           require kv.all(other -> other.name == node.name or healthy(other))
-          restart(node)
+          remote node timeout 10s "test ${node.name} != kv-2"
           wait until healthy(node) timeout 1s
         }
         """), "health check unknown: kv.all(", "holds, but doesn't cover kv-2");
@@ -141,7 +141,7 @@ class StatusWordsTest extends CommandsInFolder {
     assertHas(play("""
         foreach node in kv { require healthy(node) }
         foreach node in kv {
-          restart(node)
+          remote node timeout 10s "test ${node.name} != kv-2"
           wait until healthy(node) timeout 1s
         }
         """), "health check unknown: no check covers every node");
@@ -356,15 +356,14 @@ class StatusWordsTest extends CommandsInFolder {
   }
 
   @Test
-  void aChangeThatIsNotDisruptiveTakesNoNodeDown() throws IOException {
+  void aMarkOnAnotherFunctionMakesNoCommandHarmless() throws IOException {
     var out = play(STOP + """
         foreach node in kv {
           remote node timeout 10s "false"
           halt(node)
         }
         """);
-    assertHas(out, "kv-1: unfinished");
-    assertLacks(out, "may be down");
+    assertHas(out, "kv-1: may be down");
   }
 
   @Test

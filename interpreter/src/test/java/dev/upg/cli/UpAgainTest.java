@@ -44,6 +44,7 @@ final class UpAgainTest {
       "## @gate; probe quorum() -> bool { return fine(kv[1]) }; foreach n in kv { <stop>; require quorum(); fail \"x\" }",
       "scope still(n: Server) { enter { <stop> }; leave { <start> } }; foreach n in kv { with still(n) { say \"in\" }; fail \"x\" }",
       "scope out(n: Server) { enter { <drop> }; leave { <add>; [quiet(n)] } }; foreach n in kv { with out(n) { <restart>; fail \"x\" } }",
+      "## @disrupts; ## @starts; action all(n: Server) { <off>; [quiet(n)]; require n != kv[0]; <on> }; foreach n in kv { all(n) }",
       HALT + "foreach n in kv { <cycle>; require n != kv[0]; halt(n) }"})
   void theServerThatIsDownIsReported(String playbook) throws IOException {
     store.breakStartOf("a");
@@ -62,6 +63,7 @@ final class UpAgainTest {
       "foreach pair in [kv] { foreach n in pair { <restart> }; foreach n in pair { [fine(n)] } }",
       "record Job { on: Server }; foreach job in kv.map(one -> Job(one)) { let n = job.on; <restart>; [fine(n)] }",
       "scope still(n: Server) { enter { <stop> }; leave { <start> } }; foreach n in kv { with still(n) { <unpack> }; [fine(n)] }",
+      "## @disrupts; ## @starts; action kick(n: Server) { remote n in n.home \"./kv stop && ./kv on\" }; foreach n in kv { kick(n); [fine(n)] }",
       HALT + "foreach n in kv { halt(n); [quiet(n)]; <start>; [not quiet(n)] }",
       "## @disrupts; action all(n: Server) { <off>; <start>; [fine(n)]; <tidy> }; foreach n in kv { all(n) }",
       "## @disrupts; ## @starts; action bounce(n: Server) { <cycle> }; foreach n in kv { bounce(n); require fine(n) }"})

@@ -134,7 +134,7 @@ class WindowTest extends CommandsInFolder {
       foreach rack in [[kv[0], kv[1]], [kv[2], kv[3]]] { foreach n in rack batch 2 { work(n) } } | ab
       foreach rack in [kv] { foreach n in rack { work(n) } } | ab
       foreach rack in [kv, kv] { foreach n in rack { sh(n, "stop") }; foreach n in rack { work(n); sh(n, "start") } } | abcd
-      foreach n in kv { sh(n, "copy") }; foreach n in kv { sh(n, "stop"); work(n); require ok(n) else "no" } | ab
+      foreach n in kv { sh(n, "copy") }; foreach n in kv { sh(n, "stop"); work(n); sh(n, "on"); wait until ok(n) timeout 1m } | ab
       foreach n in [kv[0], kv[1]] { work(n) }; foreach n in kv { work(n) } | ab
       if kv.is_empty() { say "none" } else { foreach n in kv { work(n) } } | ab
       """)
@@ -148,6 +148,9 @@ class WindowTest extends CommandsInFolder {
   @CsvSource(delimiter = '|', textBlock = """
       foreach n in kv { work(n); sh(n, "stop"); require ok(n) else "no" }; foreach n in kv { sh(n, "start") } | d may be down
       sh(kv[0], "stop"); foreach n in kv { work(n) }; sh(kv[0], "start") | a may be down
+      sh(kv[0], "stop"); sh(kv[0], "start"); foreach n in kv { work(n) } | a may be down
+      foreach n in kv { sh(n, "stop"); work(n); wait until ok(n) timeout 1m }; foreach n in kv { sh(n, "start") } | d may be down
+      ; ## @disrupts; action off(n: node) { work(n) }; foreach n in kv { off(n); wait until ok(n) timeout 1m }; foreach n in kv { sh(n, "on") } | d may be down
       ; ## @disrupts; action off(n: node) { work(n) }; foreach n in kv { off(n) }; foreach n in kv { sh(n, "on"); require ok(n) else "no" } | d may be down
       try { require not ok(kv[0]) else "no" } rescue e { foreach n in kv { work(n) } } | handles a failure
       wait until not ok(kv[0]) every 1s timeout 2s else { foreach n in kv { work(n) } } | handles a failure

@@ -35,23 +35,26 @@ public final class Transitions {
   Transition of(List<CheckedFunction> around, Span at, List<Invocation> programs) {
     var unmarked = isInLibrary(at) ? Transition.NONE : of(programs);
     var marked = around.reversed().stream().filter(function -> disrupts(function) || starts(function)).findFirst();
-    if (marked.isEmpty() || unmarked.beginsOutage()) {
+    if (marked.isEmpty()) {
       return unmarked;
     }
     var function = marked.get();
-    if (followsStart(function, at)) {
-      return unmarked;
+    if (isInLibrary(function.declaration().span())) {
+      return starts(function) ? Transition.RESTARTS : Transition.STOPS;
     }
-    if (unmarked == Transition.STARTS) {
+    if (unmarked.isStart()) {
       return Transition.RESTARTS;
     }
-    if (starts(function) && !hasOwnStart(function)) {
-      return Transition.RESTARTS;
-    }
-    if (!disrupts(function)) {
+    // A mark is about the function as a whole: it has started its server with its known start, or else with its last change.
+    var changes = changes(function);
+    if (changes.stream().takeWhile(statement -> !leadsTo(statement, at)).anyMatch(Transitions::hasStart)) {
       return unmarked;
     }
-    return isInLibrary(function.declaration().span()) ? Transition.STOPS : Transition.DISRUPTS;
+    if (starts(function) && (changes.isEmpty() || leadsTo(changes.getLast(), at))
+        && changes.stream().noneMatch(Transitions::hasStart)) {
+      return Transition.RESTARTS;
+    }
+    return disrupts(function) && unmarked != Transition.STOPS ? Transition.DISRUPTS : unmarked;
   }
 
   private Transition of(List<Invocation> programs) {
@@ -80,31 +83,19 @@ public final class Transitions {
     return has(code, Transitions::disrupts, kind -> kind == Kind.STOPS) && !hasStart(code);
   }
 
-  /** Whether upg recognizes which part of a user's function is the start. */
-  private static boolean hasOwnStart(CheckedFunction function) {
-    return statements(function).stream().anyMatch(Transitions::hasStart);
+  private static boolean leadsTo(Term statement, Span change) {
+    return statement.node().span().contains(change)
+        || statement.reaches(called -> called.declaration().span().contains(change));
   }
 
-  /** Whether a user's function reaches this change only after that start, as it does a cleanup. Its marks are about the changes up to there. */
-  private static boolean followsStart(CheckedFunction function, Span at) {
-    for (var statement : statements(function)) {
-      if (statement.node().span().contains(at)
-          || statement.reaches(called -> called.declaration().span().contains(at))) {
-        return false;
-      }
-      if (hasStart(statement)) {
-        return true;
-      }
+  /** The statements of its body that make changes. */
+  private static List<Term> changes(CheckedFunction function) {
+    if (!(function.declaration() instanceof Declaration.Function declared)) {
+      return List.of();
     }
-    return false;
-  }
-
-  private static List<Term> statements(CheckedFunction function) {
-    if (function.declaration() instanceof Declaration.Function declared && !isInLibrary(declared.span())) {
-      return declared.body().stream().flatMap(body -> body.statements().stream())
-          .map(statement -> Term.of(statement, function.module())).toList();
-    }
-    return List.of();
+    var code = Term.of(declared, function.module());
+    return declared.body().stream().flatMap(body -> body.statements().stream())
+        .filter(statement -> Children.any(statement, part -> code.at(part).isChange())).map(code::at).toList();
   }
 
   private static boolean hasStart(Term code) {

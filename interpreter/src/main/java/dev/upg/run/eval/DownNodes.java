@@ -268,7 +268,7 @@ public record DownNodes(Frame frame) {
         ? Stream.of(target.name()).filter(all()::contains).toList()
         : ownTurns().stream().map(Turn::node).toList();
     boolean mayTakeOther = own.isEmpty()
-        ? meaning.takesDown() || (meaning.mayTakeDown() && !isSetting)
+        ? meaning.takesDown() || (meaning.mayTakeDown() && !isSetting && !meaning.onlyPrepares())
         : meaning.takesDown() && !all().contains(target.name()) && frame.program().bound().isInLimit(target);
     var node = own.isEmpty() && !turns.isEmpty() ? turns.getFirst().node() : target.name();
     if (mayTakeOther && !isInterlocked(node, at)) {
@@ -305,7 +305,7 @@ public record DownNodes(Frame frame) {
     boolean isUnchecked = down.stream().anyMatch(node -> health(node) == Health.CHANGED);
     if (isUnchecked) {
       refusal = refusal.help("End each node's turn with a `wait until` that only a running server passes.")
-          .help("If upg doesn't recognize the command that starts the server, mark its function `@starts`.")
+          .help("Mark a function `@starts` if upg doesn't recognize its start, or `@prepares` if it only uploads files.")
           .help("If the playbook stops all servers on purpose, mark the function that does so `@interlock`.");
     }
     if (down.stream().allMatch(node -> health(node) != Health.FAILED && isReturned(node))

@@ -107,8 +107,8 @@ final class MeaningTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       STOPS         | true  | @disrupts  | work  | true
-      HARMLESS      | true  | @disrupts  | other | systemctl stop node_exporter
-      UNKNOWN       | true  | @disrupts  | other | ./deploy
+      HARMLESS      | false | @disrupts  | other | systemctl stop node_exporter
+      UNKNOWN       | false | @disrupts  | other | ./deploy
       STOPS         | false | @disrupts  | other | systemctl stop db
       FINALIZES     | false | @finalizes | work  | ./deploy
       DESTROYS_DATA | false | @destroys  | work  | ./deploy
@@ -124,9 +124,10 @@ final class MeaningTest {
 
   private static ChangeMeaning meaning(String mark, String caller, String script) {
     var program = compile(HEAD + mark + "action work(one: node) { remote one \"true\" }\nwork(node)");
-    return new Changes(program.module()).of(program.module().function(caller).stream().toList(),
+    var meaning = new Changes(program.module()).of(program.module().function(caller).stream().toList(),
         program.unit().statements().getLast().span(),
         () -> Invocation.in(script, word -> word, ""));
+    return new ChangeMeaning(meaning.kind(), meaning.isMarked());
   }
 
   private static CheckedProgram compile(String text) {

@@ -62,11 +62,12 @@ final class NewDatabaseTest {
     assertEquals(3, Pattern.compile("\"result\" ?: ?\"passed\"").matcher(seen).results().count(), seen);
   }
 
-  @Thorough
+  @Gate
   @Test
   void aToyServerThatDoesNotStartStopsTheRun() {
     expect(0, "", "new", "database", "kv");
-    expect(1, "unknown setting cache_mode", "run", "kv/restart.upg", "--practice", "--fault", "never-starts");
+    var seen = expect(1, "unknown setting cache_mode", "run", "kv/restart.upg", "--practice", "--fault", "never-starts");
+    assertTrue(seen.matches("(?s).*(db-\\d): was [\\d.]+, down\n.*\nhealth check FAILS: [^\n]*\\1.*"), seen);
   }
 
   @ParameterizedTest
