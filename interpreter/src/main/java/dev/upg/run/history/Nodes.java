@@ -124,6 +124,10 @@ final class Nodes {
   void began(ChangeAttempt change) {
     var key = change.key;
     var meaning = change.intent.meaning();
+    // Outside of loops, a playbook can take down a node that the limit leaves out.
+    if (meaning.takesDown() && around(key).isEmpty() && !key.isOfScope()) {
+      change.intent.node().ifPresent(this::work);
+    }
     around(key).ifPresent(node -> node.attempts.add(change));
     key.itemNames().filter(all::containsKey).skip(key.isOfScope() ? 0 : 1)
         .forEach(name -> work(name).indirect.add(change));
