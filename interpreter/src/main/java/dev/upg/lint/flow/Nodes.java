@@ -172,7 +172,8 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
     if (condition.node() instanceof Expression.Unary not) {
       return condition.at(not.operand()).marks().isNodeGate();
     }
-    return condition.calls(probe -> probe.module().isLibrary() && LIBRARY_DOWN.contains(probe.signature().name()));
+    return condition.marks().has(Mark.Kind.DOWN)
+        || condition.calls(probe -> probe.module().isLibrary() && LIBRARY_DOWN.contains(probe.signature().name()));
   }
 
   /** The default value of a number or percentage of nodes, if the group has this size and the filters keep all of it. */

@@ -1,5 +1,6 @@
 package dev.upg.rehearse.check;
 
+import dev.upg.language.meaning.Availability;
 import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
@@ -13,6 +14,7 @@ import dev.upg.rehearse.plan.Trace;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import java.io.IOException;
@@ -45,8 +47,10 @@ public final class Monitor {
   private final Set<String> batch = new HashSet<>();
   /** Nodes that were in progress when another one crashed. No playbook can notice that in time. */
   private final Set<String> excused = new HashSet<>();
-  /** Nodes that are out of service by the playbook's own marks: disrupted, with no health check since. */
+  /** Nodes that are out of service by the playbook's own marks: disrupted, and not shown to be up since. */
   private final Set<String> unchecked = new HashSet<>();
+  /** What the changes since a node was last found up have done to it. */
+  private final Map<String, Availability> availability = new HashMap<>();
   private final List<Takedown> takedowns = new ArrayList<>();
   private final Map<String, Integer> stops = new HashMap<>();
   /** Nodes that the playbook left down and came back to, as in an offline upgrade. */
@@ -90,6 +94,7 @@ public final class Monitor {
       case Entry.Result result -> afterChange(intents.get(result.key()), true);
       case Entry.Failed failed -> afterChange(intents.get(failed.key()), false);
       case Entry.Gate gate -> afterGate(gate);
+      case Moment.Up up -> foundUp(up.node());
       case Entry.ScopeEntered scope when scope.harmful() -> harmful.put(scope.place(), scope.shown());
       case Entry.ScopeLeaving scope -> harmful.remove(scope.place());
       case Entry.ScopeLeft scope -> harmful.remove(scope.place());
@@ -97,8 +102,19 @@ public final class Monitor {
       }
     }
     if (!unchecked.isEmpty() && marks.confirmsHealth(entry)) {
-      unchecked.clear();
+      unchecked.removeIf(node -> availability(node).isUpAfter(Availability.Proof.GATE));
     }
+  }
+
+  private void foundUp(String node) {
+    // Only the library's gates notice a start that the playbook didn't send.
+    if (availability.remove(node) == Availability.STOPPED) {
+      unchecked.remove(node);
+    }
+  }
+
+  private Availability availability(String node) {
+    return availability.getOrDefault(node, Availability.UP);
   }
 
   /** Those that upg hasn't tried to leave. In a batch, the other nodes may be on their way out. */
@@ -127,6 +143,11 @@ public final class Monitor {
         && intent.key().itemName().isPresent()
         && !takedowns.isEmpty() && takedowns.getLast().others().contains(subject)) {
       parked.add(subject);
+    }
+    var transition = intent.meaning().transition();
+    availability.put(subject, availability(subject).after(transition));
+    if (transition.isStart()) {
+      retired.remove(subject);
     }
     intents.put(intent.key(), intent);
     lastChange.put(subject, intent);
@@ -162,7 +183,9 @@ public final class Monitor {
     observe(node -> false);
     var concerned = batch.isEmpty() ? down() : batch;
     if (gate.meaning() == CheckMeaning.STOPPED || gate.meaning() == CheckMeaning.ABSENT) {
-      concerned.forEach(node -> retired.put(node, lastChange.get(node)));
+      // A server that was started isn't meant to stay down, whatever the check is called.
+      concerned.stream().filter(node -> availability(node) != Availability.STARTED)
+          .forEach(node -> retired.put(node, lastChange.get(node)));
     } else {
       // Without a change that could have started the node, this check is about the rest of the cluster.
       retired.keySet().removeIf(node -> batch.contains(node) && retired.get(node) != lastChange.get(node));

@@ -97,6 +97,30 @@ final class InvariantsTest {
     assertEquals(List.of(), withNamesakes(after).undisturbed().violations());
   }
 
+  @Test
+  void aGateBetweenTheStopAndTheStartDoesNotCount() throws IOException {
+    Files.writeString(toy.file("check"), "#!/bin/sh\ncat running\n");
+    var result = toy.run("""
+        ## @disrupts
+        action halt(node: node { home: path }) { remote node "./kv stop" }
+        ## @gate node
+        probe quiet(node: node { home: path }) -> bool { return status(node) != "" }
+        foreach node in kv { halt(node); wait until quiet(node) timeout 1m; remote node "./kv start" }""", 0);
+    find(List.of(result.undisturbed()), Invariant.AVAILABILITY,
+        "kv-2 was taken down before a `@gate` check had passed for kv-1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"wait until not healthy([node]) timeout 1m; launch(node)",
+      "launch(node); wait until not healthy([node]) timeout 1m"})
+  void aServerThatWasStartedIsNotMeantToStayDown(String afterTheStop) throws IOException {
+    var result = toy.run("""
+        ## @starts
+        action launch(node: node) { remote node "true" }
+        foreach node in [kv[2]] { remote node "./kv stop"; %s }""".formatted(afterTheStop), 0);
+    find(List.of(result.undisturbed()), Invariant.NO_FALSE_SUCCESS, "kv-3 is not healthy");
+  }
+
   private RehearsalResult withNamesakes(String afterEachRestart) throws IOException {
     Files.writeString(toy.file("check"), "#!/bin/sh\ncat running\n");
     toy.use("gates", """
