@@ -80,7 +80,8 @@ final class TrueMarksTest {
         probe works(n: Server) -> bool { return fine(n) }
         foreach n in kv { %s }
         """.formatted(pick(random, "<stop>", "<off>", "<off>; <flush>"),
-        pick(random, "<restart>", "<cycle>", "<stop>; <on>"), pick(random, "<start>", "<on>"), String.join("\n", steps));
+        pick(random, "<restart>", "<cycle>", "<stop>; <on>"), pick(random, "<start>", "<on>"),
+        String.join("\n", steps));
   }
 
   private static String pick(Random random, String... choices) {

@@ -28,8 +28,9 @@ final class UpAgainTest {
   @ParameterizedTest
   @ValueSource(strings = {"port_closed", "terminated", "ready_for_upgrade", "ok", "xyzzy"})
   void noNameMakesAWaitForAStopAHealthCheck(String name) throws IOException {
-    var result = store.play(HALT + "probe NAME(n: Server) -> bool { return quiet(n) }; foreach n in kv { halt(n); [NAME(n)] }; fail \"x\""
-        .replace("NAME", name));
+    var result = store.play(
+        HALT + "probe NAME(n: Server) -> bool { return quiet(n) }; foreach n in kv { halt(n); [NAME(n)] }; fail \"x\""
+            .replace("NAME", name));
     assertEquals(Set.of("a", "b"), ToyStore.reported(result), result.seen());
   }
 
@@ -91,13 +92,16 @@ final class UpAgainTest {
 
   @Test
   void aWaitForAStopThatStillHoldsFailsTheHealthCheck() throws IOException {
-    assertEnds(store.play("probe running(n: Server) -> bool { return fine(n) }; foreach n in kv { <stop>; [not running(n)] }; fail \"x\""),
+    assertEnds(store.play(
+        "probe running(n: Server) -> bool { return fine(n) }; foreach n in kv { <stop>; [not running(n)] }; fail \"x\""),
         3, "health check FAILS: a: `not running(n)` still holds; also b");
   }
 
   @Test
   void aMarkedProbeKnowsThatAServerIsDown() throws IOException {
-    assertEnds(store.play(HALT + "## @down; probe gone(n: Server) -> bool { return quiet(n) }; foreach n in kv { halt(n); fail \"x\" }"),
+    assertEnds(
+        store.play(HALT
+            + "## @down; probe gone(n: Server) -> bool { return quiet(n) }; foreach n in kv { halt(n); fail \"x\" }"),
         3, "a: down", "health check FAILS: a: the server is not running");
     assertEnds(store.upg("show", "--format", "json"), 0, "\"may be down\"");
   }
@@ -120,7 +124,8 @@ final class UpAgainTest {
   void aRollbackTakesNoWaitForAStopForARecovery(String stop) throws IOException {
     store.breakStartOf("b");
     store.play("foreach n in kv { <restart>; [fine(n)] }");
-    store.write("back.upg", HALT + "foreach n in kv { " + stop + "; [quiet(n)] }; foreach n in kv { <start>; [fine(n)] }");
+    store.write("back.upg",
+        HALT + "foreach n in kv { " + stop + "; [quiet(n)] }; foreach n in kv { <start>; [fine(n)] }");
     assertEnds(store.upg("rollback", "--yes", "--format", "json"), 3, "UPG9023");
     assertEquals(Set.of("b"), store.down());
   }

@@ -27,7 +27,8 @@ record MarkArguments(CheckedFunction function, Marks written) {
 
   private static Form form(Mark.Kind kind) {
     return switch (kind) {
-      case DISRUPTS, STARTS, DRAINS, PREPARES, FINALIZES, DESTROYS, CLUSTER, HARMFUL, DUE, SHARDED, DOWN, STATUS, ADDED, INTERNAL ->
+      case DISRUPTS, STARTS, DRAINS, PREPARES, FINALIZES, DESTROYS, CLUSTER, HARMFUL, DUE, SHARDED, DOWN, STATUS, ADDED,
+          INTERNAL ->
         new Form("", 0, 0, Type.TEXT, Type.TEXT);
       case INTERLOCK -> new Form(" [PROBE[, PROBE]]", 0, 2, Type.CHECK, Type.CHECK);
       case ROLLBACK -> new Form(" PLAYBOOK", 0, MANY, Type.TEXT, Type.TEXT);

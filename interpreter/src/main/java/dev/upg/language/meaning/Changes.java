@@ -31,7 +31,8 @@ public final class Changes {
 
   public Changes(CheckedModule playbook) {
     members = playbook.reachableModules().stream().flatMap(CheckedModule::suppliedMembers)
-        .collect(Collectors.groupingBy(Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
+        .collect(
+            Collectors.groupingBy(Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
     transitions = new Transitions(playbook);
   }
 

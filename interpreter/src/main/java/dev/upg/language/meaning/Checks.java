@@ -22,7 +22,9 @@ public final class Checks {
   private static final Check NONE = new Check(CheckMeaning.NONE, Gate.NONE);
 
   /** What a condition needs in order to pass, the weakest first. A server that is down often passes a negated probe. */
-  private enum Form { OTHER, NEGATED, POSITIVE }
+  private enum Form {
+    OTHER, NEGATED, POSITIVE
+  }
 
   /** @param gate how much lint accepts it for, which gives an unknown probe the benefit of the doubt, negated or not */
   private record Check(CheckMeaning meaning, Gate gate, Form form) {
@@ -47,7 +49,9 @@ public final class Checks {
 
     /** The same probes, with a result that means this. */
     Check showing(CheckMeaning shown, boolean isGate) {
-      return meaning == CheckMeaning.NONE ? this : new Check(shown, isGate ? gate : Gate.NONE, isGate ? form : Form.OTHER);
+      return meaning == CheckMeaning.NONE
+          ? this
+          : new Check(shown, isGate ? gate : Gate.NONE, isGate ? form : Form.OTHER);
     }
 
     /** The same probes, with a state of this name found true or false. */

@@ -105,7 +105,8 @@ public final class Transitions {
   /** Whether the code reaches such a function, or such a command outside the library. */
   private static boolean has(Term code, Predicate<CheckedFunction> isMarked, Predicate<Kind> isWanted) {
     return hasCommand(code, isWanted) || code.reaches(
-        function -> isMarked.test(function) || hasCommand(Term.of(function.declaration(), function.module()), isWanted));
+        function -> isMarked.test(function)
+            || hasCommand(Term.of(function.declaration(), function.module()), isWanted));
   }
 
   private static boolean hasCommand(Term code, Predicate<Kind> isWanted) {

@@ -16,7 +16,8 @@ public enum Vocabulary {
   WORK("jobs?|tasks?|quer(y|ies)|requests?|connections?|clients?|sessions?|transactions?|backups?|compactions?|repairs?"
       + "|(re)?balanc[a-z]*|migrations?|leaders?|primar(y|ies)|shards?|partitions?|pods?|lb|proxy|haproxy|pool|backends?"),
   /** The server doesn't serve. */
-  DOWN("down|stopped|dead|gone|exited|offline|drained|inactive|unhealthy|terminated|killed|halted|closed|refused|unreachable"),
+  DOWN(
+      "down|stopped|dead|gone|exited|offline|drained|inactive|unhealthy|terminated|killed|halted|closed|refused|unreachable"),
   /** The state of a file, which a stopped server has too. */
   FILES("installed|unpacked|copied|uploaded|staged|checksum|disk|space|archive|backups?|config"),
   /** Something is wrong, or not finished. */

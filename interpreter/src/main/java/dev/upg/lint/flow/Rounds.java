@@ -80,7 +80,8 @@ public final class Rounds {
   public Optional<Flaw> flawAfter(Expression change) {
     if (left.server() == Availability.STOPPED && left.down().equals(change)) {
       return Optional.of(new Flaw(loop.variable().span(), "no known start follows the stop of this node",
-          "Start the server, then check its health. If an action here starts it, mark that `## @starts`.", Doubt.MARKS));
+          "Start the server, then check its health. If an action here starts it, mark that `## @starts`.",
+          Doubt.MARKS));
     }
     return Optional.ofNullable(flaws.get(change));
   }

@@ -190,8 +190,8 @@ public final class Trace {
   /** Its marks of this kind that apply to its node, with those of the server that it takes down. */
   public Stream<Mark> marks(Event event, Mark.Kind kind) {
     return marked(event).flatMap(function -> function.marks().all().stream()).filter(mark -> mark.kind() == kind
-            && (mark.groups().isEmpty()
-                || event.nodes().filter(nodes -> mark.groups().stream().anyMatch(nodes::are)).isPresent()));
+        && (mark.groups().isEmpty()
+            || event.nodes().filter(nodes -> mark.groups().stream().anyMatch(nodes::are)).isPresent()));
   }
 
   /** Whether a name in those {@link #marks} stands for the function of this call. */

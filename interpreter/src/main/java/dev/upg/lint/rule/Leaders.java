@@ -59,7 +59,8 @@ final class Leaders {
           .filter(leads -> Leadership.of(turn) == 0 && Stream
               .of(Optional.of(loop.items()), loop.where(), loop.orderBy().filter(key -> turn.at(key).isAbout(loop)))
               .flatMap(Optional::stream)
-              .flatMap(clause -> turn.at(clause).parts().stream()).noneMatch(part -> trace.refersTo(event, leads, part)))
+              .flatMap(clause -> turn.at(clause).parts().stream())
+              .noneMatch(part -> trace.refersTo(event, leads, part)))
           .filter(any -> at.commands().concerns(event.term(), loop)
               && event.conditions().allMatch(branch -> Leadership.of(branch) == 0))
           .forEach(leads -> at.report(TITLE, loop.variable().span(), "the leader may come at any point",

@@ -34,7 +34,8 @@ final class MissingCheck {
 
   private static void report(Mark mark, Trace.Event event, Place at) {
     var name = mark.words().getFirst();
-    var elsewhere = at.trace().before(event).filter(other -> at.trace().refersTo(event, name, other.term())).findFirst();
+    var elsewhere = at.trace().before(event).filter(other -> at.trace().refersTo(event, name, other.term()))
+        .findFirst();
     var label = elsewhere.filter(Trace.Event::isScope).isPresent()
         ? "`" + name + "` isn't in effect here"
         : "no `" + name + "`" + (elsewhere.filter(other -> !event.fits(other)).isPresent() ? " for this node" : "")

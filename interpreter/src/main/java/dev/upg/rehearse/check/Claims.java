@@ -75,7 +75,8 @@ public record Claims(Map<String, String> nodes, Baseline baseline, PracticeState
         && made.stream().noneMatch(change -> change.key().itemNames().anyMatch(name::equals))) {
       return Optional.of("none of its changes succeeded");
     }
-    boolean isFoundDown = Inspection.ofKind(entries, Moment.FoundDown.class).anyMatch(found -> found.node().equals(name));
+    boolean isFoundDown = Inspection.ofKind(entries, Moment.FoundDown.class)
+        .anyMatch(found -> found.node().equals(name));
     if (node.state() == State.MAY_BE_DOWN && !isFoundDown && sent.stream().noneMatch(
         change -> isFor(name, change) && change.meaning().transition() != Transition.NONE)) {
       return Optional.of("nothing disruptive was sent to it");

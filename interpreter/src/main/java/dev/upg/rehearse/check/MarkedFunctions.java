@@ -31,7 +31,8 @@ record MarkedFunctions(SourceMap sources) {
     return switch (entry) {
       case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.HELD -> isInCompletingGate(gate.place())
           || (gate.meaning().suggestsUp()
-              && (gate.meaning() != CheckMeaning.RESPONDS || sources.calls(gate.place()).stream().anyMatch(MarkedFunctions::isGate)));
+              && (gate.meaning() != CheckMeaning.RESPONDS
+                  || sources.calls(gate.place()).stream().anyMatch(MarkedFunctions::isGate)));
       case Entry.Look look -> isInCompletingGate(look.key());
       case Entry.Result result -> isInCompletingGate(result.key());
       default -> false;

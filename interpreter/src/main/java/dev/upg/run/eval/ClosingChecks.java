@@ -53,7 +53,8 @@ public final class ClosingChecks {
       return Stream.empty();
     }
     return standingAlone(loop, frame).flatMap(Outliers::parts)
-        .filter(part -> frame.meaning(part, true) == CheckMeaning.HEALTHY && Term.of(part, frame.module()).isAbout(loop));
+        .filter(
+            part -> frame.meaning(part, true) == CheckMeaning.HEALTHY && Term.of(part, frame.module()).isAbout(loop));
   }
 
   /** Whether the loop's last change is a stop, so that they may only wait for that. */

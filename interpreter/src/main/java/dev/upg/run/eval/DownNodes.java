@@ -305,7 +305,8 @@ public record DownNodes(Frame frame) {
     boolean isUnchecked = down.stream().anyMatch(node -> health(node) == Health.CHANGED);
     if (isUnchecked) {
       refusal = refusal.help("End each node's turn with a `wait until` that only a running server passes.")
-          .help("Mark a function `@starts` if upg doesn't recognize its start, or `@prepares` if it only uploads files.")
+          .help(
+              "Mark a function `@starts` if upg doesn't recognize its start, or `@prepares` if it only uploads files.")
           .help("If the playbook stops all servers on purpose, mark the function that does so `@interlock`.");
     }
     if (down.stream().allMatch(node -> health(node) != Health.FAILED && isReturned(node))

@@ -313,7 +313,8 @@ public record Frame(Context context, CheckedModule module, Environment environme
       inner.environment().setItem(loop.variable().text(), item);
     }
     var turns = Stream.concat(section.turns().stream(), Turn.of(loop, item).stream()).toList();
-    return inner.in(new Section(step(), isDetail(), section.followsSuccess(), section.isOfScope(), turns, section.calls()));
+    return inner
+        .in(new Section(step(), isDetail(), section.followsSuccess(), section.isOfScope(), turns, section.calls()));
   }
 
   /** Interprets a block, with names of its own. */

@@ -68,7 +68,8 @@ final class FinalHealthCheck {
   void checkCluster(HealthGates gates, Bound bound) {
     var checks = gates.ofCluster();
     var answers = askWithNodes(checks, gates);
-    var health = ofCluster(checks, answers.ofCluster, gates, bound.nodes().map(Value.NodeRef::name).distinct().toList());
+    var health = ofCluster(checks, answers.ofCluster, gates,
+        bound.nodes().map(Value.NodeRef::name).distinct().toList());
     if (!gates.isEmpty() || !answers.failing.isEmpty()) {
       record(answers.outweighing(health));
     }
@@ -105,7 +106,8 @@ final class FinalHealthCheck {
   }
 
   /** The cluster is healthy only if all of its checks hold, and they cover every node. */
-  private static Answer ofCluster(List<HealthCheck> checks, List<Answer> answers, HealthGates gates, List<String> nodes) {
+  private static Answer ofCluster(List<HealthCheck> checks, List<Answer> answers, HealthGates gates,
+      List<String> nodes) {
     var bad = IntStream.range(0, checks.size()).filter(at -> !gates.isPreflight(checks.get(at))).mapToObj(answers::get)
         .filter(answer -> answer.what == Kind.UNHEALTHY).findFirst()
         .or(() -> answers.stream().filter(answer -> answer.what != Kind.HEALTHY).findFirst()

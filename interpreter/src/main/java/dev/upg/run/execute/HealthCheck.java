@@ -92,7 +92,8 @@ interface HealthCheck {
       for (int i = 0; i < all.size(); i++) {
         var parameter = function.signature().parameters().get(i);
         var given = nodes(all.get(i));
-        if (given.isEmpty() || !(excusing.contains(parameter.name()) || (frame.isInLibrary() && apart.containsAll(given)))) {
+        if (given.isEmpty()
+            || !(excusing.contains(parameter.name()) || (frame.isInLibrary() && apart.containsAll(given)))) {
           continue;
         }
         if (all.get(i) instanceof Value.Items) {

@@ -56,7 +56,8 @@ final class FormerStates {
         .flatMap(attempt -> attempt.intent.target().or(attempt.intent::node).stream()).collect(Collectors.toSet());
     var changed = new LinkedHashMap<String, Map<String, String>>();
     nodes.stream().filter(node -> node.status().state() != State.NOT_TOUCHED && !node.status().unchanged())
-        .filter(node -> !node.isGivenUp() && (node.status().state() == State.MAY_BE_DOWN || isWorkedOn(node, takenDown)))
+        .filter(
+            node -> !node.isGivenUp() && (node.status().state() == State.MAY_BE_DOWN || isWorkedOn(node, takenDown)))
         .sorted(Comparator.comparing(node -> !node.isLeftDown()))
         .forEach(node -> changed.put(node.name(), Map.copyOf(parameters.getOrDefault(node.name(), Map.of()))));
     var obstacle = finalized(attempts).map(what -> "the run " + what)

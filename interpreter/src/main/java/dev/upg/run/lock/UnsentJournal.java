@@ -18,7 +18,8 @@ public record UnsentJournal(LockTargets nodes, String run) {
   /** Replaces the line saved under this fencing number. Returns whether most nodes have it. */
   public boolean save(long fence, String line) {
     return line.length() <= LONGEST
-        && isMost(ask(nodes.keepers(), Optional.of(line + "\n"), "save", run, "%09d".formatted(fence), Integer.toString(line.length())));
+        && isMost(ask(nodes.keepers(), Optional.of(line + "\n"), "save", run, "%09d".formatted(fence),
+            Integer.toString(line.length())));
   }
 
   /** The lines of all processes. Empty if too few nodes respond to be sure of them. */

@@ -74,8 +74,9 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
 
   private static Optional<CheckedProgram> before(Sources sources, Bound bound, Path playbook) {
     var name = bound.program().unit().span().file().name();
-    return Optional.ofNullable(sources.texts().get(name)).flatMap(text -> Compiler.forStoredRun(Library.standard(), sources
-        .texts()).compile(new SourceFile(name, text), playbook).program());
+    return Optional.ofNullable(sources.texts().get(name))
+        .flatMap(text -> Compiler.forStoredRun(Library.standard(), sources
+            .texts()).compile(new SourceFile(name, text), playbook).program());
   }
 
   private static List<String> shortened(List<String> lines, boolean rerunsEdited) {

@@ -35,7 +35,8 @@ import java.util.function.Function;
  * @param earlier what the run had come to before this process
  */
 record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String how,
-    Optional<Map<String, String>> facts, Optional<AcceptedChanges> accepted, RunRecord earlier) implements AutoCloseable {
+    Optional<Map<String, String>> facts, Optional<AcceptedChanges> accepted,
+    RunRecord earlier) implements AutoCloseable {
   static RunJournal begin(RunRequest request, Function<Journal, Journal> writer, Instant now) throws IOException {
     var bound = request.bound();
     var folder = request.isReadOnly()

@@ -39,7 +39,8 @@ final class MomentTest {
       entry(line("noted", "rollback\ta\tconfig\n"), new Moment.RollbackParameter(AT, "a", "config", "")),
       entry(line("noted", "rollback\ta\t\nnew format"), new Moment.NoRollback(AT, "a", "new format")),
       entry(line("noted", "finalizing\nbegun"), new Moment.Finalizing(AT)),
-      entry(line("noted", "accepted\tlag\ta\tlags\nok"), new Moment.Accepted(AT, "lag", Optional.of("a"), "lags", "ok")),
+      entry(line("noted", "accepted\tlag\ta\tlags\nok"),
+          new Moment.Accepted(AT, "lag", Optional.of("a"), "lags", "ok")),
       entry(line("noted", "accepted\tlag\t\tlags\nok"), new Moment.Accepted(AT, "lag", Optional.empty(), "lags", "ok")),
       entry(line("noted", "remark\nto do\ndisarm\n"), new Moment.Remark(AT, "to do", "disarm")),
       entry(line("noted", "longest\npause\na\nPT1.5S\n"), new Moment.Measured(AT, "pause", "a", TIME)));
@@ -61,7 +62,8 @@ final class MomentTest {
   void aKindThatTheReaderLacksIsAnEmptyNote() throws IOException {
     var moment = new Moment.LastCheck(AT, List.of("a"));
     assertEquals(line("noted", "\n"), asReleasesRead(moment));
-    assertEquals(new Moment.Noted(AT, "", ""), EntryCodec.read(EntryCodec.write(moment).replace("last-check", "later")));
+    assertEquals(new Moment.Noted(AT, "", ""),
+        EntryCodec.read(EntryCodec.write(moment).replace("last-check", "later")));
   }
 
   @Test
