@@ -47,9 +47,13 @@ final class DownNodesTest {
       "foreach node in app batch 100% { TURN }", "foreach node in app parallel 3 group by node.zone { TURN }",
       "foreach zone in app.group_by(one -> one.zone).values() { foreach node in zone { TURN } }",
       "record Job { on: Server }\nforeach job in app.map(one -> Job(one)) { let node = job.on; TURN }",
-      "## @disrupts\naction swap(node: Server) { put(node) }\n"
-          + "## @prepares\naction send(node: Server) { remote node \"true\" }\nforeach node in app { send(node) }\n"
-          + "foreach node in app { swap(node); wait until running(node) == version timeout 1s }",
+      """
+          ## @disrupts
+          action swap(node: Server) { put(node) }
+          ## @prepares
+          action send(node: Server) { remote node "true" }
+          foreach node in app { send(node) }
+          foreach node in app { swap(node); wait until running(node) == version timeout 1s }""",
       "foreach node in app { put(node); require running(node) == version }",
       "put(app[1]); wait until running(app[1]) == version timeout 1s; put(app[0])"})
   void theNodeThatIsDownGoesFirstAndAlone(String rollback) throws IOException {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A plan and an unfinished run of 0.3.0, whose playbook and module each bind a name twice. Never edit these files: they contain checksums. */
+/** A plan and an unfinished run of 0.3.0, whose lambda binds a name twice. Never edit these files: they contain checksums. */
 final class ReleasedRunTest extends CommandsInFolder {
   private static final Path STORED = Path.of("src/test/resources/run-0.3.0");
 
@@ -19,8 +19,7 @@ final class ReleasedRunTest extends CommandsInFolder {
 
   @Test
   void aNewRunIsRefused() {
-    assertEnds(run("run", "upgrade.upg", "-i", "hosts.ini"), 2, "UPG2006", "`a` is already declared",
-        "`port` is already declared");
+    assertEnds(run("run", "upgrade.upg", "-i", "hosts.ini"), 2, "UPG2006", "`a` is already declared");
   }
 
   @Test

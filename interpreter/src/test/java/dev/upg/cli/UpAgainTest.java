@@ -61,6 +61,7 @@ final class UpAgainTest {
       "foreach n in kv { <restart>; if not fine(n) { fail \"down\" } }",
       "foreach n in kv { <restart>; probe n in n.home \"test -e up\" }",
       "foreach n in kv { require kv.all(other -> fine(other)); <restart> }; require fine(kv[1])",
+      "action await(n: Server, holds: (Server) -> bool) { [holds(n)] }; foreach n in kv { <restart>; await(n, one -> fine(one)) }",
       "foreach pair in [kv] { foreach n in pair { <restart> }; foreach n in pair { [fine(n)] } }",
       "record Job { on: Server }; foreach job in kv.map(one -> Job(one)) { let n = job.on; <restart>; [fine(n)] }",
       "scope still(n: Server) { enter { <stop> }; leave { <start> } }; foreach n in kv { with still(n) { <unpack> }; [fine(n)] }",
@@ -130,10 +131,13 @@ final class UpAgainTest {
     assertEquals(Set.of("b"), store.down());
   }
 
-  @Test
-  void aServerThatOnlyLacksACheckIsNotStoppedBeforeOneThatIsDown() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"foreach n in kv { <restart>; if n == kv[1] { [fine(n)] } }",
+      "foreach n in kv { remote n in n.home \"./kv stop && ./kv on\"; [fine(n)] }",
+      "## @disrupts; action bounce(n: Server) { <cycle> }; foreach n in kv { bounce(n); [fine(n)] }; foreach n in kv { <tidy> }"})
+  void aServerThatMayServeIsNotStoppedBeforeOneThatIsDown(String upgrade) throws IOException {
     store.breakStartOf("b");
-    store.play("foreach n in kv { <restart>; if n == kv[1] { [fine(n)] } }");
+    store.play(upgrade);
     store.breakStartOf("a");
     store.write("back.upg", "foreach n in kv { <restart>; [fine(n)] }");
     assertEnds(store.upg("rollback", "--yes"), 3);

@@ -40,6 +40,11 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
     return new Program(bound, natives, globals, homes, sideBySide, changes, checks, runs, down);
   }
 
+  /** The most probes that may run at the same time. */
+  public int atOnce() {
+    return sideBySide.most();
+  }
+
   public Program oneAtATime() {
     return new Program(bound, natives, globals, homes, new SideBySide(1, sideBySide.shares()), changes, checks,
         earlier, down);

@@ -31,10 +31,9 @@ import java.util.stream.IntStream;
 
 /** Repeats health checks at the end of a run: the operator needs to know how the cluster is now. It only probes, and always ends in time. */
 final class FinalHealthCheck {
-  private static final int AT_ONCE = 32;
-
   private final RunServices run;
   private final Duration limit;
+  private final int atOnce;
   private final CompletableFuture<String> cancelled = new CompletableFuture<>();
   private boolean isOver;
 
@@ -54,7 +53,8 @@ final class FinalHealthCheck {
   }
 
   /** @param limit by this machine's clock */
-  FinalHealthCheck(RunServices run, Duration limit) {
+  FinalHealthCheck(RunServices run, Duration limit, int atOnce) {
+    this.atOnce = atOnce;
     this.run = run;
     this.limit = limit;
   }
@@ -158,7 +158,7 @@ final class FinalHealthCheck {
 
   /** Side by side. A check for which there was no time is unknown, and has a text only if {@code explainsLate}. */
   private List<Answer> ask(List<HealthCheck> checks, boolean explainsLate) {
-    var threads = Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().name("upg-last-look").factory());
+    var threads = Executors.newFixedThreadPool(atOnce, Thread.ofVirtual().name("upg-last-look").factory());
     var answers = checks.stream().map(check -> CompletableFuture.supplyAsync(() -> ask(check), threads)).toList();
     String why;
     try {

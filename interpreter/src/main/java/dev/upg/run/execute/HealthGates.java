@@ -131,7 +131,8 @@ final class HealthGates {
 
   /** A check has passed, because its condition has this value. */
   void passed(Statement check, Expression condition, boolean value, Frame frame) {
-    if (!LookingParts.looks(condition, frame.module()) || run.ledger().state().outages().isEmpty()) {
+    boolean usesLambdas = !frame.isInLibrary() && LookingParts.usesLambdas(condition, frame.environment());
+    if (run.ledger().state().outages().isEmpty() || !(usesLambdas || LookingParts.looks(condition, frame.module()))) {
       return;
     }
     var term = Term.of(condition, frame.module());
@@ -144,7 +145,12 @@ final class HealthGates {
     // A probe may still fail after a `require` in it.
     if (!frame.looks() || Proofs.waits(check)) {
       boolean isTolerant = probed.size() > 1 && Proofs.toleratesSome(term);
-      new Recoveries(frame, Proofs.withoutGates(check, term, value), isTolerant ? Set.of() : probed, true).write();
+      var proof = Proofs.withoutGates(check, term, value);
+      // The text doesn't show what a lambda checks.
+      if (proof == Proof.NONE && usesLambdas && !probed.isEmpty() && Proofs.waits(check)) {
+        proof = Proof.WEAK;
+      }
+      new Recoveries(frame, proof, isTolerant ? Set.of() : probed, true).write();
     }
   }
 

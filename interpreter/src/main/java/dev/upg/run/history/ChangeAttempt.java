@@ -35,6 +35,8 @@ final class ChangeAttempt {
   boolean isDoubted;
   /** No check has held since it began, whatever its result. */
   boolean isUnchecked = true;
+  /** The playbook has continued as if its server were up again, although upg has no proof of that. */
+  boolean isPresumedOver;
 
   Change change;
 

@@ -84,6 +84,9 @@ final class Fold {
         // An earlier process may have left this wait with a `return`.
         tree.find(done.place().outcome()).ifPresent(outcome -> outcome.answer = null);
         ended(done.place());
+        if (done.place().isItem()) {
+          nodes.itemEnded(done.place(), tree.attempts(done.place()));
+        }
       }
       case Entry.Rescued rescued -> {
         tree.at(rescued.place()).rescue = rescued.text();

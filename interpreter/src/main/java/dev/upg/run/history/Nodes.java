@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the work on each node, and gives it its one state. */
@@ -132,8 +133,7 @@ final class Nodes {
     key.itemNames().filter(all::containsKey).skip(key.isOfScope() ? 0 : 1)
         .forEach(name -> work(name).indirect.add(change));
     var owner = around(key).or(() -> change.intent.node().map(all::get));
-    around(key).or(() -> Optional.ofNullable(all.get(change.node))).map(node -> node.name).or(change.intent::node)
-        .ifPresent(node -> outages.began(change, node));
+    serverOf(change).ifPresent(node -> outages.began(change, node));
     // What a scope sets and restores is no work on its node, unless it is marked.
     if (owner.isPresent() && (meaning.isDisrupts() || !key.isOfScope())) {
       owner.get().changes.add(change);
@@ -141,6 +141,20 @@ final class Nodes {
       if (meaning.takesDown()) {
         change.intent.target().map(all::get).orElse(owner.get()).takedowns.add(change);
       }
+    }
+  }
+
+  /** The node of the loop around a change, or the one that its item holds, or else the one that runs it. */
+  private Optional<String> serverOf(ChangeAttempt change) {
+    return around(change.key).or(() -> Optional.ofNullable(all.get(change.node))).map(node -> node.name)
+        .or(change.intent::node);
+  }
+
+  /** An item has ended with these changes. Unless it is part of a node's turn, it was the work on their nodes. */
+  void itemEnded(Place item, Stream<ChangeAttempt> changes) {
+    if (around(item).isEmpty()) {
+      changes.filter(change -> change.branch.equals(item)).flatMap(change -> serverOf(change).stream()).distinct()
+          .forEach(outages::finished);
     }
   }
 
@@ -200,11 +214,11 @@ final class Nodes {
         && (node.wasUpgraded ? !isDown || !isAnySent(node.takedowns) : !isDown && !isAnySent(node.current));
   }
 
-  /** Whether its last turn has ended after what can be a start, so that only a check is missing. */
+  /** Whether the playbook has ended its work there as if its servers were up. */
   private boolean mayServe(Work node, boolean isFinished) {
-    return node.lastTurn == Entry.Node.State.DONE && !node.isFoundDown && !isAnySent(node.current)
-        && outages.on(node.name).map(Outage::state)
-            .allMatch(state -> state == Availability.STARTED || (isFinished && state != Availability.STOPPED));
+    boolean isAtRest = (node.lastTurn == null || node.lastTurn == Entry.Node.State.DONE) && !isAnySent(node.current);
+    return isAtRest && !node.isFoundDown && outages.on(node.name)
+        .allMatch(outage -> outage.mayServe() || (isFinished && outage.state() == Availability.DISRUPTED));
   }
 
   private State state(Work node, boolean isRunning, boolean isFinished, boolean hasSettings) {

@@ -10,8 +10,9 @@ import java.util.Set;
  * @param items the loop items inside the node's turn, which distinguish several servers on one node
  * @param cause the change that took it down, or may have
  * @param since the change that a check must follow in order to count
+ * @param mayServe whether the playbook has treated it as up since. Stopping it again may then take a running server down
  */
-public record Outage(String node, Set<String> items, Availability state, Place cause, Place since) {
+public record Outage(String node, Set<String> items, Availability state, Place cause, Place since, boolean mayServe) {
   /** Whether a statement there can be about this server, and isn't about another of its node. */
   public boolean concerns(Place place) {
     return Outages.overlap(items, Outages.items(place, node));

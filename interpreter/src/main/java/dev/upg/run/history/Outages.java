@@ -1,5 +1,6 @@
 package dev.upg.run.history;
 
+import dev.upg.language.library.Library;
 import dev.upg.language.meaning.Availability;
 import dev.upg.language.meaning.Availability.Proof;
 import dev.upg.language.meaning.Availability.Transition;
@@ -31,6 +32,7 @@ final class Outages {
       var state = Availability.UP;
       var cause = Place.ROOT;
       var since = Place.ROOT;
+      boolean mayServe = false;
       for (var step : sent().toList()) {
         var next = state.after(step.transition);
         if (!state.isOutage() || (step.transition.beginsOutage() && !step.transition.isStart())) {
@@ -38,10 +40,11 @@ final class Outages {
         }
         if (next != state || !next.isOutage() || step.transition.beginsOutage() || step.transition.isStart()) {
           since = step.change.key;
+          mayServe = step.change.isPresumedOver && !(step.change.isDoubted && step.change.isUnchecked);
         }
         state = next;
       }
-      return state == Availability.UP ? Optional.empty() : Optional.of(new Outage(node, items, state, cause, since));
+      return state == Availability.UP ? Optional.empty() : Optional.of(new Outage(node, items, state, cause, since, mayServe));
     }
 
     Availability state() {
@@ -80,6 +83,10 @@ final class Outages {
     }
     if (transition == Transition.MAY_STOP || transition == Transition.MAY_STOP_OR_START) {
       suspects.put(change.branch, new Suspect(change, node));
+    }
+    if (transition.beginsOutage() && !outsideLoops.isEmpty() && !outsideLoops.getLast().server().equals(node)) {
+      // Outside of loops, only the next server's stop shows that the work on one has ended.
+      outsideLoops.getLast().isPresumedOver |= outsideLoops.getLast().intent.meaning().transition().isStart();
     }
     if (transition != Transition.NONE) {
       add(new Step(change, transition), subject(change, transition, node));
@@ -144,7 +151,12 @@ final class Outages {
       }
     } else if (gate.findsUp()) {
       Stream.concat(place.itemNames(), begunIn.getOrDefault(place.branch(), List.of()).stream())
-          .forEach(node -> end(node, server -> isEndedInOlderJournal(server, place)));
+          .forEach(node -> {
+            end(node, server -> isEndedInOlderJournal(server, place));
+            of(node).flatMap(Server::sent).map(Step::change)
+                .filter(change -> !place.isBefore(change.key) && !change.intent.where().startsWith(Library.PREFIX))
+                .forEach(change -> change.isPresumedOver = true);
+          });
     }
   }
 
@@ -162,6 +174,8 @@ final class Outages {
   /** The work on a node has ended. That settles its unknown commands, but no outage. */
   void finished(String node) {
     end(node, server -> !server.state().isOutage());
+    of(node).filter(server -> server.state().isUpAfter(Proof.WAIT)).flatMap(Server::sent)
+        .forEach(step -> step.change.isPresumedOver = true);
   }
 
   /** A change outside of loops is a work of its own. */
@@ -192,6 +206,11 @@ final class Outages {
 
   boolean isDown(String node) {
     return on(node).anyMatch(outage -> outage.state().isOutage());
+  }
+
+  /** Whether a server that this change is for may be running, although it isn't known to be up. */
+  boolean mayServe(ChangeAttempt change) {
+    return on(change.server()).anyMatch(outage -> outage.mayServe() && outage.concerns(change.key));
   }
 
   Stream<Outage> all() {
