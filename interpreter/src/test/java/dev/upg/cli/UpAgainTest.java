@@ -46,6 +46,9 @@ final class UpAgainTest {
       "scope still(n: Server) { enter { <stop> }; leave { <start> } }; foreach n in kv { with still(n) { say \"in\" }; fail \"x\" }",
       "scope out(n: Server) { enter { <drop> }; leave { <add>; [quiet(n)] } }; foreach n in kv { with out(n) { <restart>; fail \"x\" } }",
       "## @disrupts; ## @starts; action all(n: Server) { <off>; [quiet(n)]; require n != kv[0]; <on> }; foreach n in kv { all(n) }",
+      "foreach n in [kv[0]] { <off>; [not healthy(n)] }; fail \"x\"",
+      "probe quorum() -> bool { return kv.any(one -> healthy(one)) }; foreach n in kv { <restart>; require quorum(); fail \"x\" }",
+      "foreach n in kv { <restart>; [quiet(n)]; require kv.count(one -> healthy(one)) == 2 }",
       HALT + "foreach n in kv { <cycle>; require n != kv[0]; halt(n) }"})
   void theServerThatIsDownIsReported(String playbook) throws IOException {
     store.breakStartOf("a");
@@ -62,6 +65,8 @@ final class UpAgainTest {
       "foreach n in kv { <restart>; probe n in n.home \"test -e up\" }",
       "foreach n in kv { require kv.all(other -> fine(other)); <restart> }; require fine(kv[1])",
       "action await(n: Server, holds: (Server) -> bool) { [holds(n)] }; foreach n in kv { <restart>; await(n, one -> fine(one)) }",
+      "foreach n in kv { <restart>; require kv.count(one -> fine(one)) >= kv.size() }",
+      "foreach n in kv { <restart>; require kv.any(via -> fine(via) and fine(n)) }",
       "foreach pair in [kv] { foreach n in pair { <restart> }; foreach n in pair { [fine(n)] } }",
       "record Job { on: Server }; foreach job in kv.map(one -> Job(one)) { let n = job.on; <restart>; [fine(n)] }",
       "scope still(n: Server) { enter { <stop> }; leave { <start> } }; foreach n in kv { with still(n) { <unpack> }; [fine(n)] }",
@@ -99,6 +104,12 @@ final class UpAgainTest {
   }
 
   @Test
+  void aStartThatIsNotRecognizedIsExplained() throws IOException {
+    assertEnds(store.play("## @disrupts; action bounce(n: Server) { <cycle> }; foreach n in kv { bounce(n); [fine(n)] }; fail \"x\""),
+        3, "a, b passed a check without a start that upg knows", "`@starts`", "a, b: may be down");
+  }
+
+  @Test
   void aMarkedProbeKnowsThatAServerIsDown() throws IOException {
     assertEnds(
         store.play(HALT
@@ -116,7 +127,7 @@ final class UpAgainTest {
         action send(n: Server) { <unpack> }
         save(kv[1])
         foreach n in kv { report.version(n, from: version("1.0")); send(n); require fine(n); fail "x" }""");
-    assertEnds(result, 3, "a: 1.0, unfinished", "b: prepared only");
+    assertEnds(result, 3, "a: 1.0, prepared only", "b: prepared only");
     assertFalse(result.seen().contains("upg rollback"), result.seen());
   }
 

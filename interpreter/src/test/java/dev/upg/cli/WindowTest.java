@@ -135,6 +135,7 @@ class WindowTest extends CommandsInFolder {
       foreach rack in [kv] { foreach n in rack { work(n) } } | ab
       foreach rack in [kv, kv] { foreach n in rack { sh(n, "stop") }; foreach n in rack { work(n); sh(n, "start") } } | abcd
       foreach n in kv { sh(n, "copy") }; foreach n in kv { sh(n, "stop"); work(n); sh(n, "on"); wait until ok(n) timeout 1m } | ab
+      ; ## @disrupts; action cycle(n: node) { work(n) }; foreach n in kv { cycle(n); wait until ok(n) timeout 1m } | ab
       foreach n in [kv[0], kv[1]] { work(n) }; foreach n in kv { work(n) } | ab
       if kv.is_empty() { say "none" } else { foreach n in kv { work(n) } } | ab
       """)

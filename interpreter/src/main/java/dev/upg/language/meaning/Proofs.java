@@ -5,8 +5,11 @@ import dev.upg.language.check.Mark;
 import dev.upg.language.command.CommandTable;
 import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.meaning.Availability.Proof;
+import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
+import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import java.util.List;
@@ -50,7 +53,7 @@ public final class Proofs {
     if (meaning == CheckMeaning.STOPPED) {
       return Proof.NONE;
     }
-    return required(condition, wanted).filter(part -> !part.reaches(Proofs::isGate))
+    return required(condition, wanted).filter(part -> !part.reaches(Proofs::isGate) && !toleratesSome(part))
         .map(part -> Checks.proof(part, wanted, waits(check))).max(Proof::compareTo).orElse(Proof.NONE);
   }
 
@@ -87,10 +90,31 @@ public final class Proofs {
 
   /** Whether a condition can hold although some of the nodes that it probes fail, as one for a quorum does. */
   public static boolean toleratesSome(Term condition) {
-    return condition.parts().stream()
-        .anyMatch(part -> part.node() instanceof Expression.Binary bound && BOUNDS.contains(bound.operator())
-            && Stream.of(bound.left(), bound.right()).anyMatch(side -> part.at(side).value().calls("count", "size")))
-        || condition.calls("any");
+    return condition.parts().stream().anyMatch(part -> (part.calls("any") && probesItems(part))
+        || (part.node() instanceof Expression.Binary bound && BOUNDS.contains(bound.operator())
+            && (countsSome(part.at(bound.left()), part.at(bound.right()))
+                || countsSome(part.at(bound.right()), part.at(bound.left())))));
+  }
+
+  /** Whether it counts the items that pass a probe, against a limit that isn't the size of a list. */
+  private static boolean countsSome(Term count, Term limit) {
+    var counted = count.value().calls("size") ? count.value().arguments().getFirst().value() : count.value();
+    return counted.calls("count", "where") && probesItems(counted) && !limit.value().calls("size");
+  }
+
+  private static boolean probesItems(Term call) {
+    var test = call.arguments().getLast();
+    // A lambda that also takes another node, as in `kv.any(via -> sees(via, node))`, checks that one.
+    boolean namesOther = Children.all(test.node(), Expression.NameUse.class).stream().map(name -> test.at(name).value())
+        .anyMatch(name -> name.declaration() instanceof Foreach || name.declaration() instanceof Parameter);
+    return !namesOther && Checks.meaning(test.lambdaBody(), true).suggestsUp();
+  }
+
+  /** Whether a condition has this value because a health check fails, as {@code not healthy(node)} does. */
+  public static boolean deniesHealth(Term condition, boolean value) {
+    return Checks.meaning(condition, value) == CheckMeaning.ABSENT
+        && Checks.meaning(condition, !value) == CheckMeaning.HEALTHY
+        && Checks.proof(condition, !value, true) == Proof.WAIT;
   }
 
   private static boolean isGate(CheckedFunction function) {

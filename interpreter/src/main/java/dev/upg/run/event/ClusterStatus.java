@@ -49,7 +49,7 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
   public enum Detail {
     /** Of {@code MAY_BE_DOWN}: its server had no process when the run ended. */
     DOWN,
-    /** Of {@code NOT_TOUCHED}: it only got an upload, or made a backup. */
+    /** Of {@code NOT_TOUCHED}, {@code UNFINISHED} and {@code PENDING}: it only got an upload, or made a backup. */
     PREPARED_ONLY
   }
 

@@ -10,6 +10,8 @@ import dev.upg.run.effect.Stopped;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.history.NodeState;
+import dev.upg.run.history.Outage;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Moment.Health.Kind;
@@ -66,6 +68,7 @@ final class FinalHealthCheck {
 
   /** Records the cluster's health, and the nodes that are down. Without any check, there is nothing to record. */
   void checkCluster(HealthGates gates, Bound bound) {
+    explainMissingStarts();
     var checks = gates.ofCluster();
     var answers = askWithNodes(checks, gates);
     var health = ofCluster(checks, answers.ofCluster, gates,
@@ -75,15 +78,27 @@ final class FinalHealthCheck {
     }
   }
 
+  private void explainMissingStarts() {
+    var state = run.ledger().state();
+    var finished = state.nodes(false).stream().filter(NodeState::isFinished).map(NodeState::name).toList();
+    var nodes = state.down(outage -> outage.lacksOnlyStart() && finished.contains(outage.node()));
+    if (!nodes.isEmpty()) {
+      var text = Names.of(nodes) + " passed a check without a start that upg knows. " + Outage.MARK_THE_START;
+      run.reporter().report(now -> new RunEvent.Said(now, Optional.empty(), text));
+    }
+  }
+
   /** Makes these checks, and beside them those of each node that the run has left unfinished or down. Records which of those fail. */
   private Answers askWithNodes(List<HealthCheck> ofCluster, HealthGates gates) {
     var checks = new ArrayList<>(ofCluster);
     var owners = new ArrayList<String>();
+    var open = new ArrayList<String>();
     for (var node : run.ledger().state().nodes(false)) {
       boolean mayBeDown = node.status().state() == ClusterStatus.State.MAY_BE_DOWN;
       if (mayBeDown || node.isUnfinished()) {
         var own = new ArrayList<>(gates.failedOn(node.name(), mayBeDown));
         own.addAll(gates.downProbes().of(node.name(), mayBeDown && own.isEmpty()));
+        open.add(node.name());
         checks.addAll(own);
         owners.addAll(Collections.nCopies(own.size(), node.name()));
       }
@@ -98,6 +113,10 @@ final class FinalHealthCheck {
         run.ledger().write(now -> new Moment.FoundDown(now, node, isCertain));
       }
     }
+    answers.subList(0, ofCluster.size()).stream().filter(answer -> answer.what == Kind.UNHEALTHY)
+        .flatMap(answer -> open.stream().filter(answer.covered::contains)).distinct()
+        .filter(node -> !failing.containsKey(node))
+        .forEach(node -> run.ledger().write(now -> new Moment.FoundDown(now, node, false)));
     return new Answers(answers.subList(0, ofCluster.size()), failing);
   }
 
@@ -191,7 +210,7 @@ final class FinalHealthCheck {
       var finding = check.ask(check.frame().in(context).shield().unrecorded());
       return finding.problem()
           .map(why -> new Answer(Kind.UNHEALTHY, check.title() + (why.isEmpty() ? "" : ": " + why),
-              Set.of()))
+              finding.covered()))
           .orElse(new Answer(Kind.HEALTHY, check.title(), finding.covered()));
     } catch (Failure failure) {
       return unknown(check.title() + ": " + failure.getMessage());

@@ -3,6 +3,7 @@ package dev.upg.run.execute;
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
@@ -36,7 +37,7 @@ interface HealthCheck {
    * The result of a check.
    *
    * @param problem why it doesn't hold; may be an empty text
-   * @param covered the nodes that it speaks for
+   * @param covered the nodes that it speaks for: if it fails, those that it has found unhealthy
    */
   record Finding(Optional<String> problem, Set<String> covered) {}
 
@@ -58,7 +59,8 @@ interface HealthCheck {
       }
       var values = watch.shown().entrySet().stream().filter(value -> !value.getValue().equals("false"))
           .map(value -> value.getKey().equals(title()) ? value.getValue() : value.getKey() + " is " + value.getValue());
-      return new Finding(Optional.of(values.collect(Collectors.joining(", "))), Set.of());
+      return new Finding(Optional.of(values.collect(Collectors.joining(", "))),
+          frame.meaning(condition, true) == CheckMeaning.HEALTHY ? watch.named() : Set.of());
     }
   }
 
@@ -179,9 +181,10 @@ interface HealthCheck {
         }
         problem = Optional.of(failure.bare().title());
       }
+      var unhealthy = problem.equals(Optional.of("")) ? watch.named() : Set.<String>of();
       return new Finding(problem.map(text -> text.isEmpty() && !watch.named().isEmpty()
           ? "false for " + String.join(", ", watch.named().stream().sorted().toList())
-          : text), covered(probed(readOnly)));
+          : text), problem.isEmpty() ? covered(probed(readOnly)) : unhealthy);
     }
 
     /** A gate passes by returning true or an empty list of problems, or by completing. */

@@ -15,6 +15,7 @@ import dev.upg.run.eval.ClosingChecks;
 import dev.upg.run.eval.DownNodes;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LookingParts;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import java.time.Instant;
 import java.util.Comparator;
@@ -144,13 +145,15 @@ final class HealthGates {
     }
     // A probe may still fail after a `require` in it.
     if (!frame.looks() || Proofs.waits(check)) {
-      boolean isTolerant = probed.size() > 1 && Proofs.toleratesSome(term);
+      if (!frame.isInLibrary() && Proofs.deniesHealth(term, value)) {
+        frame.node().filter(probed::contains).ifPresent(node -> run.ledger().write(now -> new Moment.WentDown(now, node)));
+      }
       var proof = Proofs.withoutGates(check, term, value);
       // The text doesn't show what a lambda checks.
       if (proof == Proof.NONE && usesLambdas && !probed.isEmpty() && Proofs.waits(check)) {
         proof = Proof.WEAK;
       }
-      new Recoveries(frame, proof, isTolerant ? Set.of() : probed, true).write();
+      new Recoveries(frame, proof, !frame.isInLibrary() && Proofs.toleratesSome(term) ? Set.of() : probed, true).write();
     }
   }
 

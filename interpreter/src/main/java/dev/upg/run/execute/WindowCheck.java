@@ -5,8 +5,10 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.language.meaning.Availability;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
+import dev.upg.language.tree.Children;
 import dev.upg.language.value.Value;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.effect.RunServices;
@@ -81,12 +83,12 @@ final class WindowCheck {
     var left = schedule.left(run.clock().now());
     var expected = schedule.expected(list(work));
     if (stop.isEmpty() && left.filter(time -> time.compareTo(expected) >= 0).isPresent()) {
-      if (!frame.place().items().isEmpty() && obstacle(frame.place()).isEmpty()) {
+      if (!frame.place().items().isEmpty() && obstacle(work).isEmpty()) {
         frame.place().items().forEach(outer -> starts.replace(outer, run.clock().now()));
       }
       return batch;
     }
-    var obstacle = obstacle(frame.place());
+    var obstacle = obstacle(work);
     if (obstacle.isPresent()) {
       say("Not stopping for the maintenance window: " + obstacle.get());
       return batch;
@@ -145,20 +147,33 @@ final class WindowCheck {
   }
 
   /** Why the run can't stop in this loop. Items that still run, or have failed, don't count: starting another wouldn't bring them back. */
-  private Optional<String> obstacle(Place loop) {
+  private Optional<String> obstacle(Work work) {
+    var loop = work.frame().place();
     var history = ledger.now().orElse(ledger.history());
     if (loop.isIn(Step.Part.RESCUE) || loop.around(Step.Part.ELSE::equals).stream()
         .anyMatch(branch -> history.verdict(branch.parent()).isPresent())) {
       return Optional.of("this loop handles a failure");
     }
-    var down = ledger.state().down(outage -> !isPassed(outage, loop)
+    var down = ledger.state().down(outage -> !isPassed(outage, work)
         && outage.cause().items().stream().allMatch(item -> loop.isUnder(item) || history.isFinished(item)));
-    return down.isEmpty() ? Optional.empty() : Optional.of(Names.of(down) + " may be down");
+    if (down.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean lacksOnlyStarts = ledger.state().down(Outage::lacksOnlyStart).containsAll(down);
+    return Optional.of(Names.of(down) + " may be down" + (lacksOnlyStarts ? ". " + Outage.MARK_THE_START : ""));
   }
 
-  /** Whether this loop has stopped and started the server, without a check. Its next item would only take another down. */
-  private static boolean isPassed(Outage outage, Place loop) {
-    return outage.state() == Availability.STARTED && outage.cause().isUnder(loop);
+  /** Whether this loop has taken the server down, and no start is still to come. Its next item would only take another down. */
+  private static boolean isPassed(Outage outage, Work work) {
+    return outage.cause().isUnder(work.frame().place())
+        && (outage.state() == Availability.STARTED || (outage.mayServe() && isLastChange(work)));
+  }
+
+  private static boolean isLastChange(Work work) {
+    var code = Term.of(work.loop(), work.frame().module());
+    return work.frame().place().calls().isEmpty() && work.frame().context().program().bound().program().unit().statements().stream().noneMatch(
+        statement -> Children.any(statement,
+            part -> part.span().start() >= work.loop().span().end() && code.at(part).isChange()));
   }
 
   private String list(Work work) {

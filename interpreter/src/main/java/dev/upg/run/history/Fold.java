@@ -104,6 +104,7 @@ final class Fold {
       case Entry.GivenUp node -> givenUp.put(node.node(), node);
       case Moment.MachineSeen seen -> machines.put(seen.node(), Machine.of(seen));
       case Moment.Accepted finding -> accepted.add(Caveats.accepted(finding));
+      case Moment.WentDown down -> outages.wentDown(down.node());
       case Moment.AllUp all -> outages.clear();
       case Entry.Began process -> scopes.forEach(scope -> scope.failure = "");
       case Entry.Ended end when end.outcome().equals("succeeded") || end.outcome().equals("aborted") ->

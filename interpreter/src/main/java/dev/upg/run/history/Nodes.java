@@ -192,8 +192,8 @@ final class Nodes {
       state = State.CHANGED;
     }
     var detail = Optional.<Detail>empty();
-    if (state == State.CHANGED && isOnlyPrepared) {
-      state = State.NOT_TOUCHED;
+    if (isOnlyPrepared && !hasSettings && Set.of(State.CHANGED, State.UNFINISHED, State.PENDING).contains(state)) {
+      state = state == State.CHANGED ? State.NOT_TOUCHED : state;
       detail = Optional.of(Detail.PREPARED_ONLY);
     } else if (state == State.MAY_BE_DOWN && node.isKnownDown) {
       detail = Optional.of(Detail.DOWN);

@@ -13,6 +13,14 @@ import java.util.Set;
  * @param mayServe whether the playbook has treated it as up since. Stopping it again may then take a running server down
  */
 public record Outage(String node, Set<String> items, Availability state, Place cause, Place since, boolean mayServe) {
+  /** The advice for one that {@link #lacksOnlyStart}. */
+  public static final String MARK_THE_START = "If a function has started the server, mark it `@starts`";
+
+  /** Whether a check has passed, which would count if upg knew of a start before it. */
+  public boolean lacksOnlyStart() {
+    return mayServe && (state == Availability.STOPPED || state == Availability.DISRUPTED);
+  }
+
   /** Whether a statement there can be about this server, and isn't about another of its node. */
   public boolean concerns(Place place) {
     return Outages.overlap(items, Outages.items(place, node));

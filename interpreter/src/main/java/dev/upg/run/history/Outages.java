@@ -167,6 +167,11 @@ final class Outages {
         && server.outage().filter(outage -> outage.concerns(check) && outage.state().isUpAfter(Proof.WAIT)).isPresent();
   }
 
+  void wentDown(String node) {
+    of(node).filter(server -> server.state() == Availability.IN_DOUBT).flatMap(Server::sent).reduce((one, next) -> next)
+        .ifPresent(last -> add(new Step(last.change, Transition.DISRUPTS), node));
+  }
+
   void up(Moment.Up up) {
     end(up.node(), server -> up.items().map(items -> server.items.equals(Set.copyOf(items))).orElse(true));
   }

@@ -36,6 +36,9 @@ public sealed interface Moment extends Entry.Unplaced {
   /** A check has found a server up again. {@code items} say which server of the node; without them, all are up. */
   record Up(Instant at, String node, Optional<List<String>> items) implements Moment {}
 
+  /** The playbook has waited for this node to fail a health check, so its last unknown command was a stop. */
+  record WentDown(Instant at, String node) implements Moment {}
+
   /** At the end, a node failed its own check. That is certain to mean down only if its server has no process. */
   record FoundDown(Instant at, String node, boolean isCertain) implements Moment {}
 
