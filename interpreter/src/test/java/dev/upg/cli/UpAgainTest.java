@@ -105,7 +105,9 @@ final class UpAgainTest {
 
   @Test
   void aStartThatIsNotRecognizedIsExplained() throws IOException {
-    assertEnds(store.play("## @disrupts; action bounce(n: Server) { <cycle> }; foreach n in kv { bounce(n); [fine(n)] }; fail \"x\""),
+    assertEnds(
+        store.play(
+            "## @disrupts; action bounce(n: Server) { <cycle> }; foreach n in kv { bounce(n); [fine(n)] }; fail \"x\""),
         3, "a, b passed a check without a start that upg knows", "`@starts`", "a, b: may be down");
   }
 

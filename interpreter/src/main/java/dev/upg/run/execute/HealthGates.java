@@ -146,14 +146,16 @@ final class HealthGates {
     // A probe may still fail after a `require` in it.
     if (!frame.looks() || Proofs.waits(check)) {
       if (!frame.isInLibrary() && Proofs.deniesHealth(term, value)) {
-        frame.node().filter(probed::contains).ifPresent(node -> run.ledger().write(now -> new Moment.WentDown(now, node)));
+        frame.node().filter(probed::contains)
+            .ifPresent(node -> run.ledger().write(now -> new Moment.WentDown(now, node)));
       }
       var proof = Proofs.withoutGates(check, term, value);
       // The text doesn't show what a lambda checks.
       if (proof == Proof.NONE && usesLambdas && !probed.isEmpty() && Proofs.waits(check)) {
         proof = Proof.WEAK;
       }
-      new Recoveries(frame, proof, !frame.isInLibrary() && Proofs.toleratesSome(term) ? Set.of() : probed, true).write();
+      new Recoveries(frame, proof, !frame.isInLibrary() && Proofs.toleratesSome(term) ? Set.of() : probed, true)
+          .write();
     }
   }
 

@@ -383,7 +383,8 @@ public final class Run implements Stoppable {
     var observed = top
         .filter(any -> cluster.lastCheck().isPresent() && (recording.aborting() || rolledBack.isPresent()))
         .flatMap(this::statusProbe);
-    lastCheck = cluster.lastCheck().map(limit -> new FinalHealthCheck(run, observed.isPresent() ? OBSERVATION : limit, program.atOnce()));
+    lastCheck = cluster.lastCheck()
+        .map(limit -> new FinalHealthCheck(run, observed.isPresent() ? OBSERVATION : limit, program.atOnce()));
     if (observed.isPresent()) {
       lastCheck.orElseThrow().observe(observed.get(), gates);
     } else if (outcome == Outcome.SUCCEEDED) {

@@ -171,9 +171,10 @@ final class WindowCheck {
 
   private static boolean isLastChange(Work work) {
     var code = Term.of(work.loop(), work.frame().module());
-    return work.frame().place().calls().isEmpty() && work.frame().context().program().bound().program().unit().statements().stream().noneMatch(
-        statement -> Children.any(statement,
-            part -> part.span().start() >= work.loop().span().end() && code.at(part).isChange()));
+    return work.frame().place().calls().isEmpty()
+        && work.frame().context().program().bound().program().unit().statements().stream().noneMatch(
+            statement -> Children.any(statement,
+                part -> part.span().start() >= work.loop().span().end() && code.at(part).isChange()));
   }
 
   private String list(Work work) {

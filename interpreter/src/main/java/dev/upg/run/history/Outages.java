@@ -44,7 +44,9 @@ final class Outages {
         }
         state = next;
       }
-      return state == Availability.UP ? Optional.empty() : Optional.of(new Outage(node, items, state, cause, since, mayServe));
+      return state == Availability.UP
+          ? Optional.empty()
+          : Optional.of(new Outage(node, items, state, cause, since, mayServe));
     }
 
     Availability state() {

@@ -230,8 +230,9 @@ public final class RunState {
     places.stream().flatMap(place -> tree.under(place).stream())
         .filter(state -> state.isRepeated && !tree.isFinished(state.place)).flatMap(state -> state.change().stream())
         // A server that isn't back from the first attempt takes no more room than it has.
-        .filter(repeat -> repeat.intent.meaning().takesDown() && (!since.contains(repeat) || fold.outages.mayServe(repeat))
-            && !fold.givenUp.containsKey(repeat.server()))
+        .filter(
+            repeat -> repeat.intent.meaning().takesDown() && (!since.contains(repeat) || fold.outages.mayServe(repeat))
+                && !fold.givenUp.containsKey(repeat.server()))
         // Outside of loops, only a later change shows that the replay has passed a repeat without sending it.
         .forEach(repeat -> repeats.put(repeat.intent, since.stream()
             .filter(

@@ -66,7 +66,8 @@ final class NewDatabaseTest {
   @Test
   void aToyServerThatDoesNotStartStopsTheRun() {
     expect(0, "", "new", "database", "kv");
-    var seen = expect(1, "unknown setting cache_mode", "run", "kv/restart.upg", "--practice", "--fault", "never-starts");
+    var seen = expect(1, "unknown setting cache_mode", "run", "kv/restart.upg", "--practice", "--fault",
+        "never-starts");
     assertTrue(seen.matches("(?s).*(db-\\d): was [\\d.]+, down\n.*\nhealth check FAILS: [^\n]*\\1.*"), seen);
   }
 

@@ -201,7 +201,8 @@ final class Printer {
     var command = "remote " + node + (it.has(Option.SECRET) ? " env { PASSWORD: password }" : "")
         + (it.has(Option.CLAUSES) ? " as \"kv\" in \"/srv\"" : "") + onResume(it) + " \""
         + (isEdited(it, Change.Kind.COMMAND_PREFIXED) ? "nice " : "") + "kv work " + key
-        + (edits.stream().anyMatch(edit -> edit.kind() == Change.Kind.COMMANDS_REPLACED) ? " --new" : "") + " ${flag}\"";
+        + (edits.stream().anyMatch(edit -> edit.kind() == Change.Kind.COMMANDS_REPLACED) ? " --new" : "")
+        + " ${flag}\"";
     var own = it.has(Option.READS_OUTPUT)
         ? List.of("let output" + it.id() + " = " + command, "say \"${output" + it.id() + ".stdout.size()}\"")
         : List.of(command);

@@ -107,7 +107,8 @@ record Story(int size, int leader, List<String> limit, List<Disaster> disasters,
       return kind + switch (kind) {
         case LEADER_MOVED, NODE_DOWN, NODE_DEAD, UPGRADED_BY_HAND, STARTED_BY_HAND, MACHINE_REPLACED -> " n" + subject;
         case COMMAND_PREFIXED, COMMAND_INSERTED -> " s" + subject;
-        case INVENTORY_REVERSED, FILE_REPLACED, OTHER_LOGIN, SETTINGS_EXPIRED, COMMANDS_REPLACED, PARAMETER_CORRECTED -> "";
+        case INVENTORY_REVERSED, FILE_REPLACED, OTHER_LOGIN, SETTINGS_EXPIRED, COMMANDS_REPLACED, PARAMETER_CORRECTED ->
+          "";
         case ROLLBACK -> " " + subject;
       };
     }

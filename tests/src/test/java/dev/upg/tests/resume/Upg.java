@@ -187,8 +187,10 @@ final class Upg {
     var later = LaterRuns.of(run.record(), store, own.map(Continuation::folder));
     var bound = bind(playbook, line, RolledBack.inherited(parameters, program(playbook)), nodes, front).orElseThrow()
         .undoing(Bound.Undone.of(nodes, nodes, later.mayBeDown()).withDown(later.unchecked()));
-    return session(request(bound, options.rollingBack(PLAYBOOK, Map.of(), nodes, Map.of(), options.policy()), own, store,
-        Optional.of(new RolledBack(run, upgrade, directory.resolve(PLAYBOOK)))), front, clock);
+    return session(
+        request(bound, options.rollingBack(PLAYBOOK, Map.of(), nodes, Map.of(), options.policy()), own, store,
+            Optional.of(new RolledBack(run, upgrade, directory.resolve(PLAYBOOK)))),
+        front, clock);
   }
 
   /** What is typed, and what the run has recorded. */
