@@ -156,4 +156,27 @@ final class UpAgainTest {
     assertEnds(store.upg("rollback", "--yes"), 3);
     assertEquals(Set.of("b"), store.down());
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"foreach n in kv { <restart>; [fine(n)] }",
+      "action turn(n: Server, unused: int = 1) { <restart>; [fine(n)] }; foreach one in kv { turn(one) }"})
+  void ofTwoNodesThatMayBeDownTheOneThatIsGoesFirst(String rollback) throws IOException {
+    store.play("remote kv[1] in kv[1].home \"./kv stop\"; foreach n in kv { remote n \"false stop\" }");
+    store.breakStartOf("a");
+    store.write("back.upg", rollback);
+    assertEnds(store.upg("rollback", "--yes"), 3);
+    assertEquals(Set.of("a"), store.down());
+  }
+
+  @Test
+  void aRollbackContinuesAfterAFailureThatFollowedTheRecovery() throws IOException {
+    store.play("foreach n in kv { <restart>; require n == kv[0]; [fine(n)] }");
+    store.write("back.upg", """
+        scope out(n: Server) { enter { <drop> }; leave { remote n in n.home "test -e ../b/broken" } }
+        action turn(n: Server) { <restart>; [fine(n)] }
+        foreach n in kv { with out(n) { turn(n) } }""");
+    assertEnds(store.upg("rollback", "--yes"), 3);
+    store.breakStartOf("b");
+    assertEnds(store.upg("resume"), 0);
+  }
 }

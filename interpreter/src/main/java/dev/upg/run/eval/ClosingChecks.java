@@ -6,6 +6,7 @@ import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.language.meaning.Proofs;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.meaning.Transitions;
+import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
@@ -30,10 +31,10 @@ public final class ClosingChecks {
    * @param inside has the loop's variable
    */
   static boolean hold(Foreach loop, Predicate<Statement> isConclusive, Frame inside) {
-    var checks = find(loop, inside);
+    var checks = find(loop.body(), inside);
     try {
       return checks.stream().anyMatch(isConclusive) && conditions(checks)
-          .allMatch(check -> standsAlone(check, loop, inside) && Evaluator.holds(check, inside.unrecorded()));
+          .allMatch(check -> standsAlone(check, loop.body(), inside) && Evaluator.holds(check, inside.unrecorded()));
     } catch (Failure failure) {
       if (failure.isGuard()) {
         throw failure;
@@ -43,8 +44,22 @@ public final class ClosingChecks {
   }
 
   /** Those that can be evaluated without the rest of the body. */
-  static Stream<Expression> standingAlone(Foreach loop, Frame frame) {
-    return conditions(find(loop, frame)).filter(check -> standsAlone(check, loop, frame));
+  static Stream<Expression> standingAlone(Block body, Frame frame) {
+    return conditions(find(body, frame)).filter(check -> standsAlone(check, body, frame));
+  }
+
+  /** The call that is the body's last change, if its arguments can be evaluated without the rest of the body. */
+  static Optional<Expression.Call> lastCall(Block body, Frame frame) {
+    if (lastChange(body, frame).orElse(null) instanceof Statement.Evaluate last
+        && last.expression() instanceof Expression.Call call && standsAlone(call, body, frame)
+        && Term.of(call, frame.module()).arguments().stream().noneMatch(argument -> changes(argument.node(), frame))) {
+      return Optional.of(call);
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Statement> lastChange(Block body, Frame frame) {
+    return flat(body.statements()).filter(statement -> changes(statement, frame)).reduce((one, next) -> next);
   }
 
   /** Of those, the parts that are known to ask for the item's health. Another, such as one for the new version, can fail on a running server. */
@@ -52,7 +67,7 @@ public final class ClosingChecks {
     if (followStop(loop, frame)) {
       return Stream.empty();
     }
-    return standingAlone(loop, frame).flatMap(Outliers::parts)
+    return standingAlone(loop.body(), frame).flatMap(Outliers::parts)
         .filter(
             part -> frame.meaning(part, true) == CheckMeaning.HEALTHY && Term.of(part, frame.module()).isAbout(loop));
   }
@@ -62,12 +77,12 @@ public final class ClosingChecks {
     if (frame.program().changes().transitions().hasKnownStart()) {
       return Transitions.onlyStops(Term.of(loop.body(), frame.module()));
     }
-    return flat(loop.body().statements()).filter(statement -> changes(statement, frame)).reduce((one, next) -> next)
+    return lastChange(loop.body(), frame)
         .filter(last -> Transitions.onlyStops(Term.of(last, frame.module()))).isPresent();
   }
 
   static boolean include(Statement check, Foreach loop, Frame frame) {
-    return loop.span().contains(check.span()) && find(loop, frame).contains(check);
+    return loop.span().contains(check.span()) && find(loop.body(), frame).contains(check);
   }
 
   static Proof proof(Statement check, Frame frame) {
@@ -92,9 +107,9 @@ public final class ClosingChecks {
   }
 
   /** The last ones that follow a change. Those before the first change are preconditions, and a stop or a start outdates those before it. */
-  private static List<Statement> find(Foreach loop, Frame frame) {
+  private static List<Statement> find(Block body, Frame frame) {
     var checks = new ArrayList<Statement>();
-    for (var statement : flat(loop.body().statements()).toList().reversed()) {
+    for (var statement : flat(body.statements()).toList().reversed()) {
       if (showsUp(statement, frame)) {
         checks.addFirst(statement);
       } else if (checks.isEmpty() && LoopRole.stopsOrStarts(Term.of(statement, frame.module()))) {
@@ -133,8 +148,8 @@ public final class ClosingChecks {
   }
 
   /** Whether it needs neither a {@code let} of the body nor the item's position. */
-  private static boolean standsAlone(Expression check, Foreach loop, Frame frame) {
-    var own = Children.all(loop.body(), Statement.Let.class).stream().map(let -> let.name().text()).toList();
+  private static boolean standsAlone(Expression check, Block body, Frame frame) {
+    var own = Children.all(body, Statement.Let.class).stream().map(let -> let.name().text()).toList();
     return !Children.any(check, part -> (part instanceof Expression.NameUse use && own.contains(use.name()))
         || (part instanceof Expression.Call call
             && frame.module().called(call).flatMap(function -> PositionCalls.variable(call, function)).isPresent()));

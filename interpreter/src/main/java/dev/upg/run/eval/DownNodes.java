@@ -34,11 +34,13 @@ public record DownNodes(Frame frame) {
   private static final String ACCEPT = "may-be-down";
   private static final String FOUND = "found down";
   private static final String HEALTH = "down\t";
+  private static final String FAILS = "fails a check\t";
+  private static final String BEFORE_FAILURE = "before its failure\t";
   private static final String AVAILABILITY = "availability\t";
 
   /** When a loop takes an item. Items of different ranks never run together. */
   public enum Rank {
-    LEFT_DOWN, FOUND_DOWN, OTHER
+    LEFT_AND_FOUND_DOWN, LEFT_DOWN, FOUND_DOWN, OTHER
   }
 
   /** What this rollback has seen of a node. */
@@ -78,6 +80,11 @@ public record DownNodes(Frame frame) {
     return frame.program().down().map(Start::nodes).orElse(List.of());
   }
 
+  /** Of those, the ones that have also failed a loop's checks. The others may be running, as after a stop that failed. */
+  private List<String> stillDown() {
+    return leftDown().stream().filter(node -> noted(FAILS + node).isPresent()).toList();
+  }
+
   private List<String> foundDown() {
     return frame.program().down().flatMap(applies -> noted(FOUND)).map(names -> List.of(names.split("\t", -1)))
         .orElse(List.of());
@@ -90,7 +97,7 @@ public record DownNodes(Frame frame) {
   public Rank rank(Value item) {
     var names = item.nodes().stream().map(Value.NodeRef::name).toList();
     if (leads() && names.stream().anyMatch(leftDown()::contains)) {
-      return Rank.LEFT_DOWN;
+      return names.stream().anyMatch(stillDown()::contains) ? Rank.LEFT_AND_FOUND_DOWN : Rank.LEFT_DOWN;
     }
     return names.stream().anyMatch(foundDown()::contains) ? Rank.FOUND_DOWN : Rank.OTHER;
   }
@@ -114,6 +121,7 @@ public record DownNodes(Frame frame) {
 
   private void failsCheck(Turn turn) {
     note(failedKey(turn), "yes");
+    note(FAILS + turn.node(), "yes");
     if (!all().contains(turn.node())) {
       note(FOUND, String.join("\t", Stream.concat(foundDown().stream(), Stream.of(turn.node())).toList()));
       say(turn.node() + " fails a check of the loop at line " + turn.loop().span().line() + ", so it may be down");
@@ -132,7 +140,8 @@ public record DownNodes(Frame frame) {
     }
     var turn = own.get();
     if (health(turn.node()) == Health.FAILED && frame.section().turns().size() == 1) {
-      set(turn.node(), Health.CHANGED);
+      // What has failed runs again now.
+      set(turn.node(), noted(BEFORE_FAILURE + turn.node()).map(Health::valueOf).orElse(Health.CHANGED));
     }
     Optional<Value> returned;
     try {
@@ -229,7 +238,9 @@ public record DownNodes(Frame frame) {
   }
 
   private void failed(Turn turn) {
-    if (health(turn.node()) != Health.UNTOUCHED) {
+    var before = health(turn.node());
+    if (before != Health.UNTOUCHED && before != Health.FAILED) {
+      note(BEFORE_FAILURE + turn.node(), before.name());
       set(turn.node(), Health.FAILED);
     }
   }
@@ -274,9 +285,9 @@ public record DownNodes(Frame frame) {
     if (mayTakeOther && !isInterlocked(node, at)) {
       requireUp(all(), node, at);
     }
-    // A node that only fails a check may still serve.
-    if (meaning.mayTakeDown() && !isSetting && !own.isEmpty() && foundDown().containsAll(own)) {
-      requireUp(leftDown(), own.getFirst(), at);
+    // A node that only fails a check, or was only left down, may still serve.
+    if (meaning.mayTakeDown() && !isSetting && !own.isEmpty() && own.stream().noneMatch(stillDown()::contains)) {
+      requireUp(foundDown().containsAll(own) ? leftDown() : stillDown(), own.getFirst(), at);
     }
     own.forEach(one -> follow(one, meaning.transition()));
     if (isSetting && !meaning.takesDown()) {

@@ -1,7 +1,9 @@
 package dev.upg.run.eval;
 
 import dev.upg.language.meaning.Term;
+import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.Foreach;
@@ -13,6 +15,7 @@ import dev.upg.run.state.Position;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -24,14 +27,35 @@ final class Outliers {
 
   /** Returns the items that fail a part which another item passes. */
   static Set<Value> among(List<Value> items, Foreach loop, Frame header) {
+    return items.isEmpty() ? Set.of() : among(items, loop.body(), item -> header.forItem(loop, item).unrecorded());
+  }
+
+  private static Set<Value> among(List<Value> items, Block body, Function<Value, Frame> inside) {
+    var first = inside.apply(items.getFirst());
+    var parts = ClosingChecks.standingAlone(body, first).flatMap(Outliers::parts).toList();
+    if (parts.isEmpty()) {
+      return ClosingChecks.lastCall(body, first).map(call -> inAction(items, call, inside)).orElse(Set.of());
+    }
     var outliers = new LinkedHashSet<Value>();
-    for (var part : ClosingChecks.standingAlone(loop, header).flatMap(Outliers::parts).toList()) {
-      var failing = items.stream().filter(item -> !passes(part, header.forItem(loop, item).unrecorded())).toList();
+    for (var part : parts) {
+      var failing = items.stream().filter(item -> !passes(part, inside.apply(item))).toList();
       if (failing.size() < items.size()) {
         outliers.addAll(failing);
       }
     }
     return outliers;
+  }
+
+  /** The same for the checks that end a user's action. Its arguments must be plain names, whose evaluation can't fail. */
+  private static Set<Value> inAction(List<Value> items, Expression.Call call, Function<Value, Frame> outside) {
+    var first = outside.apply(items.getFirst());
+    var term = Term.of(call, first.module());
+    var body = term.callee().map(Term::node).filter(Declaration.Function.class::isInstance)
+        .flatMap(action -> ((Declaration.Function) action).body());
+    if (body.isEmpty() || !term.arguments().stream().allMatch(argument -> argument.node() instanceof Expression.NameUse)) {
+      return Set.of();
+    }
+    return among(items, body.get(), outside.andThen(frame -> Calls.insideScope(call, frame)));
   }
 
   static Stream<Expression> parts(Expression check) {
