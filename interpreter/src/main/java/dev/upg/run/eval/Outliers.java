@@ -52,7 +52,8 @@ final class Outliers {
     var term = Term.of(call, first.module());
     var body = term.callee().map(Term::node).filter(Declaration.Function.class::isInstance)
         .flatMap(action -> ((Declaration.Function) action).body());
-    if (body.isEmpty() || !term.arguments().stream().allMatch(argument -> argument.node() instanceof Expression.NameUse)) {
+    if (body.isEmpty()
+        || !term.arguments().stream().allMatch(argument -> argument.node() instanceof Expression.NameUse)) {
       return Set.of();
     }
     return among(items, body.get(), outside.andThen(frame -> Calls.insideScope(call, frame)));
