@@ -168,6 +168,17 @@ final class UpAgainTest {
     assertEquals(Set.of("a"), store.down());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"foreach n in [kv[1], kv[0]] { <unpack>; require n == kv[1]; <stop>; [quiet(n)] }",
+      "foreach n in [kv[1]] { <stop>; [quiet(n)]; foreach other in [n, kv[0]] { <unpack>; require other == n } }"})
+  void aStoppedServerGoesBeforeOneThatOnlyGotAnUnknownCommand(String upgrade) throws IOException {
+    store.play(upgrade);
+    store.breakStartOf("a");
+    store.write("back.upg", "foreach n in kv { <restart>; [fine(n)] }");
+    assertEnds(store.upg("rollback", "--yes"), 3);
+    assertEquals(Set.of("a"), store.down());
+  }
+
   @Test
   void aRollbackContinuesAfterAFailureThatFollowedTheRecovery() throws IOException {
     store.play("foreach n in kv { <restart>; require n == kv[0]; [fine(n)] }");

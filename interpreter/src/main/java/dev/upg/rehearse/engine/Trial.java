@@ -219,14 +219,15 @@ final class Trial implements AutoCloseable {
     var exit = new ControlMachine.Exit(false, false, Optional.empty());
     var record = upg.toRollBack().run().record();
     var way = record.wayBack().orElseThrow();
-    var down = new LaterRuns(record, List.of()).mayBeDown();
+    var later = new LaterRuns(record, List.of());
+    var down = later.mayBeDown();
     var left = new ArrayList<>(way.nodes().keySet());
     for (var batch : way.inOrder(node -> true, down::contains, Map.of())) {
       // The operator passes a version that the run hasn't recorded.
       var parameters = new HashMap<>(batch.getKey());
       parameters.putIfAbsent(WayBack.VERSION, before.servers().getFirst().version());
       var back = stage.rollback(playbook.source(), batch.getValue(), parameters);
-      var bound = back.bound().undoing(Bound.Undone.of(left, batch.getValue(), down));
+      var bound = back.bound().undoing(Bound.Undone.of(left, batch.getValue(), down).withUnconfirmed(later.unconfirmed()));
       left.removeAll(batch.getValue());
       var rollback = new Trial(stage, new Stage.BoundPlaybook(back.source(), bound), Optional.empty(),
           Optional.empty());

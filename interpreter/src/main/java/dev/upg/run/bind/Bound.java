@@ -29,20 +29,25 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
   /**
    * @param down the nodes that the run, or an earlier rollback of it, may have left down
    * @param postponed the changed nodes that are left to another rollback
+   * @param unconfirmed the nodes that the run has treated as up again, without proof
    */
-  public record Undone(List<String> down, Set<String> postponed) {
+  public record Undone(List<String> down, Set<String> postponed, List<String> unconfirmed) {
     /**
      * @param left the changed nodes that no rollback has returned yet
      * @param returning those of them that this one returns
      */
     public static Undone of(List<String> left, List<String> returning, List<String> down) {
       return new Undone(down.stream().filter(left::contains).toList(),
-          left.stream().filter(node -> !returning.contains(node)).collect(Collectors.toSet()));
+          left.stream().filter(node -> !returning.contains(node)).collect(Collectors.toSet()), List.of());
     }
 
     /** With more nodes that may be down, though they have been returned. */
     public Undone withDown(List<String> returned) {
-      return new Undone(Stream.concat(down.stream(), returned.stream()).distinct().toList(), postponed);
+      return new Undone(Stream.concat(down.stream(), returned.stream()).distinct().toList(), postponed, unconfirmed);
+    }
+
+    public Undone withUnconfirmed(List<String> nodes) {
+      return new Undone(down, postponed, nodes);
     }
   }
 

@@ -40,7 +40,7 @@ public record DownNodes(Frame frame) {
 
   /** When a loop takes an item. Items of different ranks never run together. */
   public enum Rank {
-    LEFT_AND_FOUND_DOWN, LEFT_DOWN, FOUND_DOWN, OTHER
+    STILL_DOWN, LEFT_DOWN, FOUND_DOWN, OTHER
   }
 
   /** What this rollback has seen of a node. */
@@ -80,9 +80,11 @@ public record DownNodes(Frame frame) {
     return frame.program().down().map(Start::nodes).orElse(List.of());
   }
 
-  /** Of those, the ones that have also failed a loop's checks. The others may be running, as after a stop that failed. */
+  /** The nodes that may be down by the record, and have also failed a loop's checks. Others may be running, as after a stop that failed. */
   private List<String> stillDown() {
-    return leftDown().stream().filter(node -> noted(FAILS + node).isPresent()).toList();
+    var unconfirmed = frame.program().bound().undone().map(Bound.Undone::unconfirmed).orElse(List.of());
+    return all().stream().filter(node -> leftDown().contains(node) || unconfirmed.contains(node))
+        .filter(node -> noted(FAILS + node).isPresent()).toList();
   }
 
   private List<String> foundDown() {
@@ -96,8 +98,11 @@ public record DownNodes(Frame frame) {
 
   public Rank rank(Value item) {
     var names = item.nodes().stream().map(Value.NodeRef::name).toList();
+    if (names.stream().anyMatch(stillDown()::contains)) {
+      return Rank.STILL_DOWN;
+    }
     if (leads() && names.stream().anyMatch(leftDown()::contains)) {
-      return names.stream().anyMatch(stillDown()::contains) ? Rank.LEFT_AND_FOUND_DOWN : Rank.LEFT_DOWN;
+      return Rank.LEFT_DOWN;
     }
     return names.stream().anyMatch(foundDown()::contains) ? Rank.FOUND_DOWN : Rank.OTHER;
   }
@@ -287,7 +292,10 @@ public record DownNodes(Frame frame) {
     }
     // A node that only fails a check, or was only left down, may still serve.
     if (meaning.mayTakeDown() && !isSetting && !own.isEmpty() && own.stream().noneMatch(stillDown()::contains)) {
-      requireUp(foundDown().containsAll(own) ? leftDown() : stillDown(), own.getFirst(), at);
+      requireUp(stillDown(), own.getFirst(), at);
+      if (foundDown().containsAll(own)) {
+        requireUp(leftDown(), own.getFirst(), at);
+      }
     }
     own.forEach(one -> follow(one, meaning.transition()));
     if (isSetting && !meaning.takesDown()) {

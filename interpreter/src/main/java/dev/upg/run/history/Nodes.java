@@ -32,6 +32,8 @@ final class Nodes {
     final List<ChangeAttempt> takedowns = new ArrayList<>();
     Entry.Node.@Nullable State lastTurn;
     boolean isDone;
+    /** Its last turn, not counting those in helper loops, has begun and not ended. */
+    boolean isInTurn;
     /** A loop has changed it and finished it. */
     boolean wasUpgraded;
     /** It was changed outside of loops, or by a helper loop. */
@@ -112,6 +114,7 @@ final class Nodes {
     boolean hasEnded = turn.state() == Entry.Node.State.DONE;
     node.lastTurn = turn.state();
     node.isDone = turn.helper() ? node.isDone : hasEnded;
+    node.isInTurn = turn.helper() ? node.isInTurn : !hasEnded;
     if (hasEnded) {
       node.wasUpgraded |= !turn.helper() && isAnySent(node.current);
       node.isChanged |= isAnySent(node.current);
@@ -217,7 +220,7 @@ final class Nodes {
   /** Whether the playbook has ended its work there as if its servers were up. */
   private boolean mayServe(Work node, boolean isFinished) {
     boolean isAtRest = (node.lastTurn == null || node.lastTurn == Entry.Node.State.DONE) && !isAnySent(node.current);
-    return isAtRest && !node.isFoundDown && outages.on(node.name)
+    return isAtRest && !node.isInTurn && !node.isFoundDown && outages.on(node.name)
         .allMatch(outage -> outage.mayServe() || (isFinished && outage.state() == Availability.DISRUPTED));
   }
 

@@ -1,6 +1,8 @@
 package dev.upg.run.session;
 
 import dev.upg.run.eval.DownNodes;
+import dev.upg.run.event.ClusterStatus.State;
+import dev.upg.run.history.NodeState;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.RunFiles;
@@ -46,6 +48,12 @@ public record LaterRuns(RunRecord undone, List<RunRecord> runs) {
       }
     });
     return List.copyOf(down);
+  }
+
+  /** The nodes that the run has treated as up again, without proof. */
+  public List<String> unconfirmed() {
+    return undone.allNodes().stream().filter(node -> node.status().state() == State.MAY_BE_DOWN && !node.isLeftDown())
+        .map(NodeState::name).toList();
   }
 
   /** The nodes that may have been down, and that a rollback has changed without finding them up. */

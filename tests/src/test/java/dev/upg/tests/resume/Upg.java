@@ -186,7 +186,8 @@ final class Upg {
         : List.copyOf(run.record().wayBack().orElseThrow().nodes().keySet());
     var later = LaterRuns.of(run.record(), store, own.map(Continuation::folder));
     var bound = bind(playbook, line, RolledBack.inherited(parameters, program(playbook)), nodes, front).orElseThrow()
-        .undoing(Bound.Undone.of(nodes, nodes, later.mayBeDown()).withDown(later.unchecked()));
+        .undoing(Bound.Undone.of(nodes, nodes, later.mayBeDown()).withDown(later.unchecked())
+            .withUnconfirmed(later.unconfirmed()));
     return session(
         request(bound, options.rollingBack(PLAYBOOK, Map.of(), nodes, Map.of(), options.policy()), own, store,
             Optional.of(new RolledBack(run, upgrade, directory.resolve(PLAYBOOK)))),
