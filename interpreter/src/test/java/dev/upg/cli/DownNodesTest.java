@@ -184,9 +184,10 @@ final class DownNodesTest {
     assertEquals("a1=1.0!", servers.changes());
   }
 
-  @Test
-  void aNodeThatWasRepairedByHandPassesTheLoopsOwnCheck() throws IOException {
-    failAt("a2", "foreach node in app where running(node) != version { TURN }");
+  @ParameterizedTest
+  @ValueSource(strings = {"TURN", "turn(node)"})
+  void aNodeThatWasRepairedByHandPassesTheLoopsOwnCheck(String body) throws IOException {
+    failAt("a2", "action turn(node: Server) { TURN }\nforeach node in app where running(node) != version { " + body + " }");
     servers.write("a2.up", "1.0\n");
     upg(0, session, "rollback --yes");
     assertEquals("a1=1.0", servers.changes());

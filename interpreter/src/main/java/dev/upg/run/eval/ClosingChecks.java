@@ -8,6 +8,7 @@ import dev.upg.language.meaning.Term;
 import dev.upg.language.meaning.Transitions;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
@@ -18,7 +19,7 @@ import dev.upg.run.effect.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** The health checks with which a loop's body ends: the playbook's own test of whether the next node may follow. */
@@ -30,11 +31,15 @@ public final class ClosingChecks {
    *
    * @param inside has the loop's variable
    */
-  static boolean hold(Foreach loop, Predicate<Statement> isConclusive, Frame inside) {
-    var checks = find(loop.body(), inside);
+  static boolean hold(Block body, BiPredicate<Statement, Frame> isConclusive, Frame inside) {
+    var checks = find(body, inside);
+    if (checks.isEmpty()) {
+      return lastAction(body, inside).filter(action -> hold(action.body(), isConclusive, action.enter(inside)))
+          .isPresent();
+    }
     try {
-      return checks.stream().anyMatch(isConclusive) && conditions(checks)
-          .allMatch(check -> standsAlone(check, loop.body(), inside) && Evaluator.holds(check, inside.unrecorded()));
+      return checks.stream().anyMatch(check -> isConclusive.test(check, inside)) && conditions(checks)
+          .allMatch(check -> standsAlone(check, body, inside) && Evaluator.holds(check, inside.unrecorded()));
     } catch (Failure failure) {
       if (failure.isGuard()) {
         throw failure;
@@ -48,12 +53,23 @@ public final class ClosingChecks {
     return conditions(find(body, frame)).filter(check -> standsAlone(check, body, frame));
   }
 
-  /** The call that is the body's last change, if its arguments can be evaluated without the rest of the body. */
-  static Optional<Expression.Call> lastCall(Block body, Frame frame) {
-    if (lastChange(body, frame).orElse(null) instanceof Statement.Evaluate last
-        && last.expression() instanceof Expression.Call call && standsAlone(call, body, frame)
-        && Term.of(call, frame.module()).arguments().stream().noneMatch(argument -> changes(argument.node(), frame))) {
-      return Optional.of(call);
+  /** A call of a user's action. Its closing checks stand for those of a body that ends with it. */
+  record Action(Expression.Call call, Block body) {
+    Frame enter(Frame caller) {
+      return Calls.insideScope(call, caller.unrecorded());
+    }
+  }
+
+  /** The action that is the body's last change, if its arguments are plain names from outside the body. */
+  static Optional<Action> lastAction(Block body, Frame frame) {
+    if (!(lastChange(body, frame).orElse(null) instanceof Statement.Evaluate last
+        && last.expression() instanceof Expression.Call call && standsAlone(call, body, frame))) {
+      return Optional.empty();
+    }
+    var term = Term.of(call, frame.module());
+    if (term.callee().map(Term::node).orElse(null) instanceof Declaration.Function action
+        && term.arguments().stream().allMatch(argument -> argument.node() instanceof Expression.NameUse)) {
+      return action.body().map(block -> new Action(call, block));
     }
     return Optional.empty();
   }

@@ -182,7 +182,7 @@ public record DownNodes(Frame frame) {
     }
     var state = availability(turn.node())
         .orElseGet(() -> ClosingChecks.followStop(turn.loop(), inside) ? Availability.DISRUPTED : Availability.STARTED);
-    if (ClosingChecks.hold(turn.loop(), check -> state.isUpAfter(proof(check, List.of(turn), inside)), inside)) {
+    if (ClosingChecks.hold(turn.loop().body(), (check, at) -> state.isUpAfter(proof(check, hasFailed(turn), at)), inside)) {
       up(turn.node());
     }
   }
@@ -197,7 +197,8 @@ public record DownNodes(Frame frame) {
       return;
     }
     var turns = frame.section().turns();
-    var proof = proof(check, turns, frame);
+    var proof = proof(check,
+        turns.stream().anyMatch(turn -> hasFailed(turn) && ClosingChecks.include(check, turn.loop(), frame)), frame);
     var nodes = turns.isEmpty()
         ? all().stream().filter(node -> health(node) == Health.CHANGED)
         : Stream.of(turns.getLast().node()).filter(node -> health(node) != Health.UNTOUCHED);
@@ -205,14 +206,16 @@ public record DownNodes(Frame frame) {
   }
 
   /** Closing checks that the node has failed while others passed them are as good as a gate. Any other may ask only for the installed files. */
-  private Proof proof(Statement check, List<Turn> turns, Frame at) {
+  private static Proof proof(Statement check, boolean hasFailedBefore, Frame at) {
     var proof = ClosingChecks.proof(check, at);
-    var failedBefore = turns.stream().filter(turn -> noted(failedKey(turn)).isPresent()).toList();
-    if (!proof.isAtLeast(Proof.GATE) && proof != Proof.NONE
-        && failedBefore.stream().anyMatch(turn -> ClosingChecks.include(check, turn.loop(), at))) {
+    if (hasFailedBefore && proof != Proof.NONE && !proof.isAtLeast(Proof.GATE)) {
       return Proof.GATE;
     }
     return ClosingChecks.isOfHealth(check, at) ? proof : Proof.NONE;
+  }
+
+  private boolean hasFailed(Turn turn) {
+    return noted(failedKey(turn)).isPresent();
   }
 
   /** Empty while the node is {@link #asLeft}. */

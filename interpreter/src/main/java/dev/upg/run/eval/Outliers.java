@@ -3,7 +3,6 @@ package dev.upg.run.eval;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Children;
-import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.Foreach;
@@ -34,7 +33,8 @@ final class Outliers {
     var first = inside.apply(items.getFirst());
     var parts = ClosingChecks.standingAlone(body, first).flatMap(Outliers::parts).toList();
     if (parts.isEmpty()) {
-      return ClosingChecks.lastCall(body, first).map(call -> inAction(items, call, inside)).orElse(Set.of());
+      return ClosingChecks.lastAction(body, first)
+          .map(action -> among(items, action.body(), inside.andThen(action::enter))).orElse(Set.of());
     }
     var outliers = new LinkedHashSet<Value>();
     for (var part : parts) {
@@ -44,19 +44,6 @@ final class Outliers {
       }
     }
     return outliers;
-  }
-
-  /** The same for the checks that end a user's action. Its arguments must be plain names, whose evaluation can't fail. */
-  private static Set<Value> inAction(List<Value> items, Expression.Call call, Function<Value, Frame> outside) {
-    var first = outside.apply(items.getFirst());
-    var term = Term.of(call, first.module());
-    var body = term.callee().map(Term::node).filter(Declaration.Function.class::isInstance)
-        .flatMap(action -> ((Declaration.Function) action).body());
-    if (body.isEmpty()
-        || !term.arguments().stream().allMatch(argument -> argument.node() instanceof Expression.NameUse)) {
-      return Set.of();
-    }
-    return among(items, body.get(), outside.andThen(frame -> Calls.insideScope(call, frame)));
   }
 
   static Stream<Expression> parts(Expression check) {
