@@ -394,9 +394,9 @@ final class InvariantsTest {
   }
 
   @Test
-  void theSummaryMissesAServerThatAnUnmarkedCommandStopped() throws IOException {
+  void theSummaryMissesAServerAfterAnotherProgramsStart() throws IOException {
     afterDisaster(toy.run("""
-        foreach node in [kv[0]] { remote node "./kv stop" }
+        foreach node in [kv[0]] { remote node "./kv stop"; remote node "false start || true"; require status(node) != "" }
         remote kv[1] "true"
         remote kv[0] "./kv start"; wait until healthy(kv) timeout 1m""", 1, "fail:25"), Invariant.TRUE_SUMMARY,
         "the run took kv-1 down, and it is not healthy");
@@ -427,7 +427,7 @@ final class InvariantsTest {
     afterDisaster(toy.run("""
         ## @gate
         probe reachable(nodes: list<node { home: path }>) -> bool { return nodes.all(node -> status(node) != "") }
-        remote kv[0] "./kv stop"; require reachable(kv)
+        remote kv[0] "./kv stop"; remote kv[0] "false start || true"; require reachable(kv)
         remote kv[1] "true"
         remote kv[0] "./kv start"; wait until healthy(kv) timeout 1m""", 1, "fail:27"), Invariant.TRUE_SUMMARY,
         "\"health check passes\", but kv-1 is not healthy");
