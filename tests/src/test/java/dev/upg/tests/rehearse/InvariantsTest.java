@@ -428,7 +428,7 @@ final class InvariantsTest {
         ## @gate
         probe reachable(nodes: list<node { home: path }>) -> bool { return nodes.all(node -> status(node) != "") }
         remote kv[0] "./kv stop"; remote kv[0] "false start || true"; require reachable(kv)
-        remote kv[1] "true"
+        remote kv[1] accept [1] "false stop node_exporter"
         remote kv[0] "./kv start"; wait until healthy(kv) timeout 1m""", 1, "fail:27"), Invariant.TRUE_SUMMARY,
         "\"health check passes\", but kv-1 is not healthy");
   }
