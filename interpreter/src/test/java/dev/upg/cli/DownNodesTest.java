@@ -187,7 +187,8 @@ final class DownNodesTest {
   @ParameterizedTest
   @ValueSource(strings = {"TURN", "turn(node)"})
   void aNodeThatWasRepairedByHandPassesTheLoopsOwnCheck(String body) throws IOException {
-    failAt("a2", "action turn(node: Server) { TURN }\nforeach node in app where running(node) != version { " + body + " }");
+    failAt("a2",
+        "action turn(node: Server) { TURN }\nforeach node in app where running(node) != version { " + body + " }");
     servers.write("a2.up", "1.0\n");
     upg(0, session, "rollback --yes");
     assertEquals("a1=1.0", servers.changes());

@@ -227,7 +227,8 @@ final class Trial implements AutoCloseable {
       var parameters = new HashMap<>(batch.getKey());
       parameters.putIfAbsent(WayBack.VERSION, before.servers().getFirst().version());
       var back = stage.rollback(playbook.source(), batch.getValue(), parameters);
-      var bound = back.bound().undoing(Bound.Undone.of(left, batch.getValue(), down).withUnconfirmed(later.unconfirmed()));
+      var bound = back.bound()
+          .undoing(Bound.Undone.of(left, batch.getValue(), down).withUnconfirmed(later.unconfirmed()));
       left.removeAll(batch.getValue());
       var rollback = new Trial(stage, new Stage.BoundPlaybook(back.source(), bound), Optional.empty(),
           Optional.empty());

@@ -182,7 +182,8 @@ public record DownNodes(Frame frame) {
     }
     var state = availability(turn.node())
         .orElseGet(() -> ClosingChecks.followStop(turn.loop(), inside) ? Availability.DISRUPTED : Availability.STARTED);
-    if (ClosingChecks.hold(turn.loop().body(), (check, at) -> state.isUpAfter(proof(check, hasFailed(turn), at)), inside)) {
+    if (ClosingChecks.hold(turn.loop().body(), (check, at) -> state.isUpAfter(proof(check, hasFailed(turn), at)),
+        inside)) {
       up(turn.node());
     }
   }

@@ -395,10 +395,14 @@ final class InvariantsTest {
 
   @Test
   void theSummaryMissesAServerAfterAnotherProgramsStart() throws IOException {
-    afterDisaster(toy.run("""
-        foreach node in [kv[0]] { remote node "./kv stop"; remote node "false start || true"; require status(node) != "" }
-        remote kv[1] "true"
-        remote kv[0] "./kv start"; wait until healthy(kv) timeout 1m""", 1, "fail:25"), Invariant.TRUE_SUMMARY,
+    afterDisaster(
+        toy.run(
+            """
+                foreach node in [kv[0]] { remote node "./kv stop"; remote node "false start || true"; require status(node) != "" }
+                remote kv[1] "true"
+                remote kv[0] "./kv start"; wait until healthy(kv) timeout 1m""",
+            1, "fail:25"),
+        Invariant.TRUE_SUMMARY,
         "the run took kv-1 down, and it is not healthy");
   }
 
