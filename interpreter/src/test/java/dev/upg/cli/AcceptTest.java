@@ -108,7 +108,7 @@ final class AcceptTest extends CommandsInFolder {
     write("blind", "");
     write("ill", "");
     var result = start("run", "--accept", ACCEPT, "--accept", "blind=hope", "--accept", "unhealthy=hope");
-    assertEnds(result, Exit.STOPPED, "blind, unhealthy can't be accepted", "Make the cluster healthy");
+    assertEnds(result, Exit.STOPPED, "blind, unhealthy can't be accepted", "check its log");
     assertFalse(result.seen().contains("=REASON"));
   }
 

@@ -16,7 +16,7 @@ final class FindingsTest extends CommandsInFolder {
       "code":"no-room","node":"kv-2","text":"is full","advice":"Free it"}""", """
       "code":"unlisted","text":"one is missing","advice":"Add:\\nkv-3 port=1"}""", """
       "code":"unhealthy","text":"the login <hidden> fails",\
-      "advice":"Make the cluster healthy, then try again. The servers' logs may show the cause"}""");
+      "advice":"If a named server is catching up, wait and try again. Otherwise check its log and its inventory entry"}""");
 
   @BeforeEach
   void playbook() throws IOException {

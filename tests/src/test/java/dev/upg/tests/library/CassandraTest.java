@@ -43,7 +43,7 @@ class CassandraTest {
       drained-4.1.7  |                  |            | host-1 can't reach 127.42.0.2, 127.42.0.1
       mixed-5.0.2    | Live: 2          | Live: 3    | host-1 sees 3 live nodes, but the inventory has 2
       mixed-5.0.2    | Leaving: 0       | Leaving: 1 | host-1 sees 1 of the nodes as leaving
-      mixed-5.0.2    | ]\\s+5.0.2: \\[  | ", "       | host-1 sees a schema disagreement among the nodes that run 4.1.7
+      mixed-5.0.2    | ]\\s+5.0.2: \\[  | ", "       | host-1 sees a schema disagreement among the nodes that run 4.1.7: 127.42.0.2 versus 127.42.0.1
       """)
   void theRingMustBeCompleteAndAgreeOnTheSchema(String recording, String pattern, String replacement, String expected)
       throws IOException {

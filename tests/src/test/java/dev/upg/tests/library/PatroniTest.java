@@ -198,7 +198,7 @@ class PatroniTest {
   @Test
   void aMemberOfAnotherClusterWithTheSameNamesIsAProblem() throws IOException {
     run("pg-3", "7723119230952794253", "1", "fail cluster.problems().join(\"; \")")
-        .assertEnds(Optional.of("members of different clusters: pg-1 and pg-2, apart from pg-3"));
+        .assertEnds(Optional.of(") on pg-3. Correct it to list the hosts of one cluster"));
   }
 
   /** The primary never steps down, or no replica takes over. */

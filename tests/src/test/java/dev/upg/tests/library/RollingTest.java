@@ -100,7 +100,7 @@ class RollingTest extends ToyServers {
 
   @Test
   void aServerThatComesBackOnItsOldVersionFails() throws IOException {
-    assertEnds(upgrade("true"), FAILED, "toyd on b is running, but not version 2.0");
+    assertEnds(upgrade("true"), FAILED, "toyd on b is running, but not version 2.0: it reports 1.0");
     assertTrue(!events().contains("stop-c"), events());
   }
 
