@@ -37,7 +37,7 @@ final class FindingsTest extends CommandsInFolder {
   void eachHasALineAndEqualOnesMerge() {
     for (var command : List.of("run", "plan")) {
       var lines = run(command, "check.upg", "-i", "hosts.ini").seen().lines()
-          .dropWhile(line -> !line.contains("= more:")).limit(4).map(line -> line.replace("= more:", "").strip());
+          .dropWhile(line -> !line.startsWith("failed[")).skip(1).limit(4).map(String::strip);
       assertEquals(List.of("kv-1, kv-2: is full. Free it [no-room]", "one is missing. Add: [unlisted]", "kv-3 port=1",
           "the login <hidden> fails [unhealthy]"), lines.toList());
     }

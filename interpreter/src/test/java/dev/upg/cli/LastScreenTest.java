@@ -79,15 +79,17 @@ class LastScreenTest extends CommandsInFolder {
 
   @Test
   void aCommandWithMuchOutput() throws IOException {
-    for (var session : List.of(terminal(), new Session(folder))) {
-      var out = play(session, INSTALL);
-      for (var text : List.of(out, session.run("show").out())) {
-        assertShows(text, "failed[UPG9001]: A command failed on `kv-2`", "exit status 7",
-            "kv-2 has no space left on device",
-            "kv-2: may be down", "kv-3: not touched", "continue upg resume", "restore upg abort");
-        assertTrue(text.contains("warning 190"), text);
-      }
-      session.run("abort");
+    var out = play(terminal(), INSTALL);
+    var texts = List.of("failed[UPG9001]: A command failed on `kv-2`", "exit status 7",
+        "kv-2 has no space left on device", "kv-2: may be down", "kv-3: not touched", "continue upg resume",
+        "restore upg abort", "see run.log for the rest of: stderr");
+    for (var text : List.of(out, terminal().run("show").out())) {
+      assertShows(text, texts.toArray(String[]::new));
+    }
+    assertTrue(run("show", "--log").out().contains("warning 190"));
+    run("abort");
+    for (var piped : List.of(play(new Session(folder), INSTALL), run("show").out())) {
+      texts.forEach(text -> assertTrue(piped.replaceAll(" +", " ").contains(text), text + " in\n" + piped));
     }
   }
 
@@ -186,13 +188,13 @@ class LastScreenTest extends CommandsInFolder {
   }
 
   @Test
-  void libraryFramesAreOneLineUnlessVerbose() throws IOException {
+  void libraryFramesAreHiddenUnlessVerbose() throws IOException {
     var playbook = """
         foreach node in kv { service.start(service.Service(node, "kv", "DIR", ["kv"], start_command: "echo bad config >&2; false")) }
         """;
     var out = play(terminal(), playbook);
-    assertEquals(1, out.lines().filter(line -> line.contains("stdlib/")).count(), out);
-    assertShows(out, "at: a.upg:7:", "library: stdlib/", "stderr: bad config");
+    assertFalse(out.contains("stdlib/"), out);
+    assertShows(out, "at: a.upg:7:", "stderr: bad config");
     assertFalse(out.contains("in this call"), out);
     assertTrue(run("show", "--log").out().contains("in this call"));
     run("abort");

@@ -139,6 +139,7 @@ public final class Session {
     var err = new StringWriter();
     int code = Main.execute(environment(new PrintWriter(out), new PrintWriter(err)), parts, arguments);
     audit.run();
+    ScreenRule.assertOn(List.of(arguments), out + "\n" + err, folder);
     return new Result(code, out.toString(),
         keepsProgress
             ? err.toString()

@@ -35,6 +35,7 @@ import dev.upg.run.session.Estimate;
 import dev.upg.run.session.PlanFile;
 import dev.upg.run.session.SudoCheck;
 import dev.upg.run.worstcase.WorstCase;
+import dev.upg.show.view.CauseText;
 import dev.upg.show.view.PlanJson;
 import dev.upg.show.view.PlanText;
 import dev.upg.show.view.ProbeProgress;
@@ -143,9 +144,12 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
     text.println();
     PlanText.lines(foreseen.plan(), screen, options.policy().verbosity() > 0).forEach(text::println);
     text.println();
-    foreseen.failure().ifPresent(failure -> text.println(new Renderer(screen.colour()).render(failure)));
+    var summary = summary(bound, foreseen);
+    foreseen.failure().ifPresent(failure -> text.println(options.policy().verbosity() > 0
+        ? new Renderer(screen.colour()).render(failure)
+        : String.join("\n", CauseText.ofPlan(failure, summary, screen)) + "\n"));
     estimate.forEach(text::println);
-    summary(bound, foreseen).forEach(text::println);
+    summary.forEach(text::println);
     out.filter(file -> foreseen.failure().isEmpty()).ifPresent(file -> text.println("Saved to " + file
         + ". To run exactly this plan: `upg run " + file + "`"));
     text.flush();
@@ -160,8 +164,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
         : changes.values().stream().mapToLong(Long::longValue).sum() + ": " + Names.of(changes.entrySet().stream()
             .map(node -> node.getKey() + " " + node.getValue()).toList())));
     var loops = plan.all().filter(Block.class::isInstance).map(Block.class::cast).filter(
-        block -> block.kind() == Block.Kind.LOOP && !block.facts().get("nodes").isEmpty()).map(
-            block -> block.facts().get("at once") + " (" + block.title() + ")")
+        block -> block.kind() == Block.Kind.LOOP && !block.facts().get("nodes").isEmpty()).map(this::batchSize)
         .distinct().toList();
     lines.add("batch size   " + (loops.isEmpty() ? "no loop over nodes" : String.join("; ", loops)));
     if (options.policy().verbosity() > 0) {
@@ -174,6 +177,11 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
     }
     lines.add(foreseen.failure().isPresent() ? "The run would fail. Nothing was changed." : "Nothing was changed.");
     return lines;
+  }
+
+  private String batchSize(Block loop) {
+    boolean hidesSource = loop.facts().containsKey(Block.LIBRARY) && options.policy().verbosity() == 0;
+    return loop.facts().get("at once") + (hidesSource ? "" : " (" + loop.title() + ")");
   }
 
   /** A plan doesn't depend on the store, so its failure is only reported. */

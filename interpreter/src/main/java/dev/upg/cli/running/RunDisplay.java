@@ -17,6 +17,7 @@ import dev.upg.cli.terminal.TypedLine;
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Renderer;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.source.FileErrors;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.clock.Clock;
@@ -127,9 +128,12 @@ abstract sealed class RunDisplay {
     @Override
     void tell(List<Diagnostic> diagnostics) {
       var screen = environment.errScreen(options.policy().colour());
-      diagnostics.forEach(diagnostic -> environment.err().println(screen.live() && diagnostic.at().isEmpty()
-          ? String.join("\n", CauseText.lines(diagnostic, screen)) + "\n"
-          : new Renderer(screen.colour()).render(diagnostic)));
+      for (var diagnostic : diagnostics) {
+        var shown = options.policy().verbosity() > 0 ? diagnostic : LibrarySource.removeFrom(diagnostic);
+        environment.err().println(screen.live() && diagnostic.at().isEmpty()
+            ? String.join("\n", CauseText.lines(shown, screen)) + "\n"
+            : new Renderer(screen.colour()).render(shown));
+      }
       environment.err().flush();
     }
 

@@ -87,11 +87,6 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell s
 
   private void explain(Matter matter, Map<String, String> menu) {
     tell.accept("");
-    if (!matter.stillSet().isEmpty()) {
-      tell.accept("Still set while you decide:");
-      matter.stillSet().forEach(setting -> tell.accept("  " + Cells.oneLine(setting)));
-      tell.accept("");
-    }
     menu.forEach((word, effect) -> {
       boolean fits = word.length() < COLUMN;
       if (!fits) {

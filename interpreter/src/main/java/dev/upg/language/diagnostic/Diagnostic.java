@@ -5,9 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import java.util.List;
-import java.util.Optional;
-
 /**
  * Anything upg has to tell about a text or a run: one form for syntax, checks, inventories and failures.
  *
@@ -38,6 +35,13 @@ public record Diagnostic(Severity severity, Code code, String title, Optional<La
 
   public static Diagnostic failed(Code code, String title, Span at, String label) {
     return new Diagnostic(Severity.FAILED, code, title, Optional.of(new Label(at, label)), List.of(), List.of());
+  }
+
+  /** Where it arose, inside any calls. */
+  public Optional<Label> origin() {
+    return Stream.concat(at.stream(), related.stream())
+        .filter(label -> !label.text().equals(Label.IN_THIS_CALL) && !label.text().equals(Label.CALLED_FROM_HERE))
+        .findFirst().or(() -> at);
   }
 
   /** For those whom it doesn't keep from anything. */

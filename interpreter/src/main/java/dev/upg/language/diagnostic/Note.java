@@ -5,6 +5,9 @@ package dev.upg.language.diagnostic;
  * {@code node}, {@code command}, {@code output}, {@code done}, {@code left}, {@code put back}, {@code next}.
  */
 public record Note(String name, String text) {
+  /** Quotes a part of the failed condition, with its value. */
+  public static final String VALUE = "value";
+
   /** How a note's name is shown to people. The name itself is fixed: it is in JSON output and in stored runs. */
   public static String label(String name) {
     return switch (name) {

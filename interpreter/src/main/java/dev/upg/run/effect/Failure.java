@@ -4,6 +4,7 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Label;
 import dev.upg.language.diagnostic.Note;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.source.Span;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.Reporter;
@@ -232,7 +233,7 @@ public final class Failure extends RuntimeException {
   public String text() {
     var lines = new ArrayList<String>();
     lines.add(headline());
-    for (var note : diagnostic.notes()) {
+    for (var note : LibrarySource.visibleNotes(diagnostic)) {
       if (!NOT_FOR_RESCUE.contains(note.name()) && !lines.getFirst().endsWith(": " + note.text())) {
         lines.add(note.label() + ": " + note.text().replace("\n", "\n  "));
       }

@@ -3,6 +3,7 @@ package dev.upg.run.eval;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
@@ -16,6 +17,16 @@ public final class Failures {
     var title = require.message().map(message -> Evaluator.text(message, frame))
         .orElse("A requirement is not met");
     return ofFalse(Code.NOT_MET, title, require.condition(), watched, frame);
+  }
+
+  public static Failure notEnsured(Statement.Ensure ensure, Watch watched, Frame frame) {
+    var title = "The `ensure` block ran, but its condition is still false";
+    if (LibrarySource.contains(ensure.span())) {
+      var found = watched.findings();
+      title = "The commands ran, but " + CheckNames.ofLibrary(frame) + " still fails"
+          + (found.isEmpty() ? "" : ". It found: " + found);
+    }
+    return ofFalse(Code.NOT_MET, title, ensure.condition(), watched, frame);
   }
 
   /** Of a condition that is false, with the values of its parts. */

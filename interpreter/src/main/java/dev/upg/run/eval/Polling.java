@@ -3,6 +3,7 @@ package dev.upg.run.eval;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.WaitUntil;
@@ -192,9 +193,10 @@ public final class Polling {
     return condition;
   }
 
-  /** What its {@code as} clause says after the last check; empty without one. */
+  /** What its {@code as} clause says after the last check; empty if a wait of the user has none. */
   public String text() {
-    return Caption.text(wait.text(), watch.frame());
+    var text = Caption.text(wait.text(), watch.frame());
+    return text.isEmpty() && LibrarySource.contains(wait.span()) ? CheckNames.ofLibrary(frame) : text;
   }
 
   /** That of the last check, for the {@code else}. */

@@ -7,7 +7,6 @@ import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.type.Effect;
 import dev.upg.language.value.Value;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,9 +81,15 @@ public record Watch(List<Part> parts, Watched watched, Frame frame) {
     };
   }
 
+  /** The values that say more than true or false, without their source. */
+  public String findings() {
+    return shown().values().stream().filter(value -> !value.equals("true") && !value.equals("false"))
+        .collect(Collectors.joining(", "));
+  }
+
   public Diagnostic facts(Diagnostic diagnostic) {
     return diagnostic.withNotes(shown().entrySet().stream()
-        .map(value -> new Note("value", "`" + value.getKey() + "` is " + value.getValue())).toList());
+        .map(value -> new Note(Note.VALUE, "`" + value.getKey() + "` is " + value.getValue())).toList());
   }
 
   private String shorten(String text) {

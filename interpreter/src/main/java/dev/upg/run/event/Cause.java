@@ -4,9 +4,10 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Label;
 import dev.upg.language.diagnostic.Note;
-import dev.upg.language.library.Library;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.source.Span;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
  * @param facts {@code at}, {@code library} and {@code result}, where they say something, and the notes of the diagnostic
  */
 public record Cause(String code, String title, List<Note> facts) {
+  private static final String LIBRARY = "library";
+  /** Their label says only that a condition is false. */
+  private static final Set<Code> OF_CONDITION = Set.of(Code.NOT_MET, Code.GUARD_BROKEN);
   /** Their label adds nothing to the title. */
   private static final Set<Code> SELF_EXPLANATORY = Set.of(Code.FAILED_BY_PLAYBOOK, Code.INTERRUPTED);
   /** Their label is about an expression. */
@@ -30,13 +34,17 @@ public record Cause(String code, String title, List<Note> facts) {
   }
 
   public static Cause of(Diagnostic diagnostic) {
-    boolean inLibrary = Stream.concat(diagnostic.related().stream(), diagnostic.at().stream()).limit(1)
-        .anyMatch(label -> isInLibrary(label.span()));
+    boolean inLibrary = diagnostic.origin().filter(label -> LibrarySource.contains(label.span())).isPresent();
     // `more` continues the title. A script of the library says in its error output what is wrong.
-    var first = inLibrary ? Set.of("more", "stderr") : Set.of("more");
+    var first = new HashSet<>(inLibrary ? Set.of("more", "stderr") : Set.of("more"));
+    if (diagnostic.code() == Code.NODES_FAILED
+        && diagnostic.notes().stream().anyMatch(note -> note.name().equals("more"))) {
+      // There it continues the first node's message.
+      first.add(diagnostic.notes().getFirst().name());
+    }
     var facts = new ArrayList<>(diagnostic.notes().stream().filter(note -> first.contains(note.name())).toList());
     diagnostic.at().ifPresent(outer -> {
-      var inner = outer.text().equals(Label.IN_THIS_CALL) ? diagnostic.related().getFirst() : outer;
+      var inner = diagnostic.origin().orElse(outer);
       facts.addAll(places(outer.span(), inner.span(), diagnostic.related()));
       var result = result(diagnostic, inner);
       if (!result.isEmpty()) {
@@ -48,6 +56,9 @@ public record Cause(String code, String title, List<Note> facts) {
   }
 
   private static List<Note> places(Span outer, Span inner, List<Label> related) {
+    if (LibrarySource.contains(outer)) {
+      return List.of(new Note(LibrarySource.contains(inner) ? LIBRARY : "at", inner.toString()));
+    }
     if (inner.equals(outer)) {
       // What concerns the whole run points at the playbook's title.
       return outer.file().lineText(outer.line()).startsWith("playbook ")
@@ -56,29 +67,41 @@ public record Cause(String code, String title, List<Note> facts) {
     }
     var calls = related.stream().filter(label -> label.text().equals(Label.CALLED_FROM_HERE)).map(Label::span);
     var at = new Note("at", at(Stream.concat(Stream.of(inner), calls).map(Span::toString), outer.toString()));
-    return isInLibrary(inner) ? List.of(at, new Note("library", inner.toString())) : List.of(at);
+    return LibrarySource.contains(inner) ? List.of(at, new Note(LIBRARY, inner.toString())) : List.of(at);
   }
 
   /** The innermost place in the user's files, and the playbook's call that led there. */
   public static String at(Stream<String> innermostFirst, String outer) {
-    return innermostFirst.filter(place -> !place.startsWith(Library.PREFIX)).findFirst()
+    return innermostFirst.filter(place -> !LibrarySource.contains(place)).findFirst()
         .map(place -> place + ", called from ").orElse("") + outer;
   }
 
   private static String result(Diagnostic diagnostic, Label inner) {
     var notes = diagnostic.notes();
     if (SELF_EXPLANATORY.contains(diagnostic.code())
+        || (OF_CONDITION.contains(diagnostic.code()) && LibrarySource.contains(inner.span()))
         || notes.stream().anyMatch(note -> note.text().endsWith(inner.text()))) {
       return "";
     }
     var source = "`" + inner.span().text().strip() + "`";
-    boolean needsSource = OF_EXPRESSION.contains(diagnostic.code()) && !isInLibrary(inner.span())
+    boolean needsSource = OF_EXPRESSION.contains(diagnostic.code()) && !LibrarySource.contains(inner.span())
         && !source.contains("\n") && notes.stream().noneMatch(note -> note.text().startsWith(source));
     return inner.text() + (needsSource ? ": " + source : "");
   }
 
-  private static boolean isInLibrary(Span span) {
-    return span.file().name().startsWith(Library.PREFIX);
+  /** Whether it arose in the library. */
+  public boolean isOfLibrary() {
+    return facts.stream().anyMatch(fact -> fact.name().equals(LIBRARY));
+  }
+
+  /** The facts without the library's places and conditions. */
+  public List<Note> visibleFacts() {
+    return facts.stream().filter(fact -> switch (fact.name()) {
+      case LIBRARY -> false;
+      case Note.VALUE -> !isOfLibrary();
+      case "at", "written in" -> !LibrarySource.contains(fact.text());
+      default -> true;
+    }).toList();
   }
 
   /** The same with each text replaced. */

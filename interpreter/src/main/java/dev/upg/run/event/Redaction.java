@@ -46,7 +46,7 @@ final class Redaction {
       case RunEvent.ScopeLeft e -> e;
       case RunEvent.GuardEntered e -> e;
       case RunEvent.GuardBroken e -> new RunEvent.GuardBroken(e.at(), e.id(), e.node(), e.condition(),
-          secrets.hide(e.why()), hide(e.values(), secrets));
+          secrets.hide(e.why()), hide(e.values(), secrets), e.detail());
       case RunEvent.GuardLeft e -> e;
       case RunEvent.Sleeping e -> e;
       case RunEvent.Said e -> new RunEvent.Said(e.at(), e.node(), secrets.hide(e.text()));

@@ -2,6 +2,7 @@ package dev.upg.run.event;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.run.json.JsonField;
 import dev.upg.run.json.JsonField.Written;
 import dev.upg.transport.host.OutputListener.Stream;
@@ -68,7 +69,8 @@ public sealed interface RunEvent {
     }
 
     public String line() {
-      return String.join(", ", nodes) + " ran the old command at " + where + ": " + was
+      return String.join(", ", nodes) + " ran the old command "
+          + (LibrarySource.contains(where) ? "of the library" : "at " + where) + ": " + was
           + (was.equals(now) ? " (with other input or environment)" : "; it is now: " + now);
     }
   }
@@ -199,7 +201,7 @@ public sealed interface RunEvent {
    * @param values the parts of the condition that change, as in {@link WaitPolled}
    */
   record GuardBroken(Instant at, long id, Optional<String> node, String condition, String why,
-      Map<String, String> values) implements RunEvent {}
+      Map<String, String> values, @JsonField(written = Written.IF_SET) boolean detail) implements RunEvent {}
 
   /** It held to the end of its block. */
   record GuardLeft(Instant at, long id, Optional<String> node, String condition) implements RunEvent {}

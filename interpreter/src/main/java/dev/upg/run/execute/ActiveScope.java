@@ -4,7 +4,7 @@ import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.EnterNames;
 import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
-import dev.upg.language.library.Library;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
@@ -142,7 +142,12 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
 
   /** Whether the library has entered it for its own work. */
   boolean isDetail() {
-    return at.file().name().startsWith(Library.PREFIX);
+    return LibrarySource.contains(at);
+  }
+
+  /** Its call, unless that is the library's source and the scope has a caption. */
+  String title() {
+    return isDetail() && !caption().isEmpty() ? caption() : shown;
   }
 
   /** What {@code enter as} says; empty without it. */

@@ -2,9 +2,11 @@ package dev.upg.run.execute;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Expression;
 import dev.upg.run.effect.Failure;
+import dev.upg.run.eval.CheckNames;
 import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LookingParts;
@@ -69,9 +71,11 @@ final class CheckOverrides {
         || declined.keySet().stream().anyMatch(inner -> inner.isUnder(check.place()))) {
       return false;
     }
-    var shown = Lines.oneLine(condition.span().text());
+    var name = LibrarySource.contains(condition.span())
+        ? CheckNames.ofLibrary(check)
+        : "the check `" + Lines.oneLine(condition.span().text()) + "`";
     if (!questions.override(failure.get() + "\nPossible cause: " + cause(changes),
-        "Override the check `" + shown + "`?", check.node())) {
+        "Override " + name + "?", check.node())) {
       declined.put(check.place(), changes);
       return false;
     }

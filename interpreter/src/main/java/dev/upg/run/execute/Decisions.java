@@ -12,7 +12,6 @@ import dev.upg.run.effect.Stopped;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.RunEvent;
-import dev.upg.run.history.OpenScope;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
@@ -111,7 +110,7 @@ final class Decisions {
     var known = node.flatMap(name -> program.bound().nodes().filter(one -> one.name().equals(name)).findFirst());
     var matter = new FailurePolicy.Matter(diagnostic, known, canSkip(statement) && !failure.isGuard(),
         known.map(program.bound()::address).filter(ledger.jobs()::isLost).isPresent(),
-        ledger.recording().resumeOptions(), ledger.state().stillSet(OpenScope::brief), ledger.state().wayBack());
+        ledger.recording().resumeOptions(), ledger.state().wayBack());
     var decision = askPolicy(matter, frame.node());
     var shown = Lines.oneLine(statement.span().text());
     Consumer<RunEvent.Decision> report = choice -> run.reporter()
@@ -168,6 +167,9 @@ final class Decisions {
     try {
       return run.stopping().unlessStopped(() -> {
         var decided = policy.orElseThrow().beforehand(matter);
+        if (decided.isEmpty()) {
+          questions.reportStillSet();
+        }
         run.reporter().report(now -> new RunEvent.Asked(now, node, matter.failure(), decided.isEmpty()));
         if (decided.isEmpty()) {
           return questions.waiting("what to do about: " + matter.failure().title(),

@@ -2,6 +2,7 @@ package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.Mark;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Expression;
@@ -49,7 +50,9 @@ final class DownProbes {
   private record StillStopped(String title, Expression condition, Frame frame) implements HealthCheck {
     @Override
     public Finding ask(Frame readOnly) {
-      var problem = "`" + Lines.oneLine(condition.span().text()) + "` still holds";
+      var problem = LibrarySource.contains(condition.span())
+          ? "the server still appears to be stopped"
+          : "`" + Lines.oneLine(condition.span().text()) + "` still holds";
       return new Finding(Evaluator.holds(condition, readOnly) ? Optional.of(problem) : Optional.empty(), Set.of());
     }
   }

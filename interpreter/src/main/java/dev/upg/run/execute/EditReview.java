@@ -4,6 +4,7 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Note;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.event.ClusterStatus;
@@ -119,7 +120,7 @@ record EditReview(Frame top, Questions questions, Ledger ledger, History history
     if (choice == Choice.DEFAULT && (isReplaced
         || (ledger.instructions().asksAboutEdits() && earlierChoice(first, request.apply(first)).isEmpty()))) {
       choice = questions
-          .answer("A command that completed on " + nodes + " has changed (" + first.where() + "):\n  was: " + was
+          .answer("A command that completed on " + nodes + " has changed (" + LibrarySource.describe(first.where()) + "):\n  was: " + was
               + "\n  now: " + now + (was.equals(now) ? " (with other input or environment)" : "")
               + "\nRun the new command there? Finished nodes then start over, and others repeat the commands after it.")
           .map(yes -> yes ? Choice.RERUN : Choice.SKIP).orElse(Choice.DEFAULT);

@@ -2,7 +2,6 @@ package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.diagnostic.Code;
-import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Block;
@@ -384,9 +383,7 @@ final class Executor implements Interpreter {
       var left = Duration.between(run.clock().awake(), end);
       if (!left.isPositive()) {
         gates.asked(ensure, false, frame);
-        throw Failure.of(Failures.located(watched.facts(Diagnostic.failed(Code.NOT_MET,
-            "The `ensure` block ran, but its condition is still false", ensure.condition().span(),
-            "condition is false")), frame));
+        throw Failures.notEnsured(ensure, watched, frame);
       }
       frame.sleep(left.compareTo(ENSURE_INTERVAL) < 0 ? left : ENSURE_INTERVAL);
     }

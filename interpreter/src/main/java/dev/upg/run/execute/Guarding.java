@@ -7,6 +7,7 @@ import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Show;
 import dev.upg.language.value.Value;
+import dev.upg.run.clock.TimeText;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Site;
@@ -154,9 +155,9 @@ final class Guarding implements Site.Guard {
         return;
       }
       breach = Optional.of(Failure.ofGuard(lastHeld
-          .map(at -> told.with(new Note("last held", Show.duration(run.clock().since(at)) + " earlier")))
+          .map(at -> told.with(new Note("last held", TimeText.of(run.clock().since(at)) + " earlier")))
           .orElse(told), this));
     }
-    reporter.report(now -> new RunEvent.GuardBroken(now, id, frame.node(), condition, why, values));
+    reporter.report(now -> new RunEvent.GuardBroken(now, id, frame.node(), condition, why, values, frame.isInLibrary()));
   }
 }

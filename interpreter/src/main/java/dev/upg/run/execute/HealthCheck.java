@@ -3,8 +3,8 @@ package dev.upg.run.execute;
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.meaning.CheckMeaning;
-import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.type.Signature;
@@ -12,6 +12,7 @@ import dev.upg.language.type.Type;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.eval.Calls;
+import dev.upg.run.eval.CheckNames;
 import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Watch;
@@ -45,7 +46,7 @@ interface HealthCheck {
   record Condition(Expression condition, Frame frame, boolean namesNode) implements HealthCheck {
     @Override
     public String title() {
-      return Lines.oneLine(condition.span().text()) + frame.node().filter(node -> namesNode).map(node -> " on " + node)
+      return CheckNames.of(condition.span(), frame) + frame.node().filter(node -> namesNode).map(node -> " on " + node)
           .orElse("");
     }
 
@@ -59,7 +60,8 @@ interface HealthCheck {
       }
       var values = watch.shown().entrySet().stream().filter(value -> !value.getValue().equals("false"))
           .map(value -> value.getKey().equals(title()) ? value.getValue() : value.getKey() + " is " + value.getValue());
-      return new Finding(Optional.of(values.collect(Collectors.joining(", "))),
+      var why = LibrarySource.contains(condition.span()) ? watch.findings() : values.collect(Collectors.joining(", "));
+      return new Finding(Optional.of(why),
           frame.meaning(condition, true) == CheckMeaning.HEALTHY ? watch.named() : Set.of());
     }
   }
@@ -166,7 +168,7 @@ interface HealthCheck {
 
     @Override
     public String title() {
-      return function.qualifiedName().replace("._", ".") + (arguments.isEmpty() ? "()" : "(…)");
+      return CheckNames.of(function);
     }
 
     @Override

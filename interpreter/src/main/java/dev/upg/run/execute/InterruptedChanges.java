@@ -3,6 +3,7 @@ package dev.upg.run.execute;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.LongLines;
 import dev.upg.run.effect.Reconnection;
@@ -196,7 +197,7 @@ final class InterruptedChanges {
 
   private static String notKnown(Entry.Intent intent) {
     return "Can't tell whether this ran" + intent.node().map(node -> " on " + node).orElse("") + ": " + intent.title()
-        + (intent.comment().isPresent() ? " (" + intent.where() + ")" : "");
+        + (intent.comment().isPresent() && !LibrarySource.contains(intent.where()) ? " (" + intent.where() + ")" : "");
   }
 
   private void ask(Entry.Intent intent, String known) {

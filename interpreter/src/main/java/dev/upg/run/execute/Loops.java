@@ -4,6 +4,7 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Note;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
@@ -273,6 +274,9 @@ record Loops(RunServices run, Ledger ledger, NodeFailures nodeFailures, Turns tu
   private Failure noRoom(Foreach loop, Set<String> down) {
     var clauses = Stream.concat(loop.batch().map(batch -> "`" + Lines.oneLine(batch.span().text()) + "`").stream(),
         loop.spreadBy().map(key -> "`spread by " + Lines.oneLine(key.span().text()) + "`").stream()).toList();
+    var limit = LibrarySource.contains(loop.span())
+        ? "the batch size leaves"
+        : String.join(" and ", clauses) + (clauses.size() == 1 ? " leaves" : " leave");
     var failed = nodeFailures.down(down);
     var diagnostic = failed.isEmpty()
         ? Diagnostic
@@ -281,9 +285,7 @@ record Loops(RunServices run, Ledger ledger, NodeFailures nodeFailures, Turns tu
                 "a given-up node counts as down")
             .help(GIVEN_UP)
         : NodeFailures.together(failed);
-    return Failure.of(diagnostic.with(new Note("batch",
-        String.join(" and ", clauses) + (clauses.size() == 1 ? " leaves" : " leave")
-            + " no room for another node while "
+    return Failure.of(diagnostic.with(new Note("batch", limit + " no room for another node while "
             + (down.size() == 1 ? "this one" : "these") + " may be down")));
   }
 

@@ -135,12 +135,17 @@ final class Questions {
       if (!who.prompts()) {
         return who.confirm(question);
       }
-      run.ledger().state().stillSet(OpenScope::brief).forEach(
-          setting -> reporter.report(now -> new RunEvent.Drifted(now, "Still set while upg waits: " + setting)));
+      reportStillSet();
       return waiting(question, () -> who.confirm(question));
     } finally {
       oneAtATime.unlock();
     }
+  }
+
+  /** Lists the temporary settings that stay in place until the answer. */
+  void reportStillSet() {
+    run.ledger().state().stillSet(OpenScope::brief).forEach(
+        setting -> reporter.report(now -> new RunEvent.Drifted(now, "Still set while upg waits: " + setting)));
   }
 
   /** The journal says for what the run waits. */

@@ -15,6 +15,7 @@ import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
+import dev.upg.run.eval.CheckNames;
 import dev.upg.run.eval.ClosingChecks;
 import dev.upg.run.eval.Environment;
 import dev.upg.run.eval.Evaluator;
@@ -199,7 +200,10 @@ final class RepeatPolicy {
     }
     if (ledger.instructions().rerun()
         || doubtful.stream().anyMatch(change -> !gate.place().isBefore(change.key()))) {
-      rerun(decide(doubtful, "This check still fails: " + condition, RepeatPolicy::isRepeatable));
+      var why = gate.isInLibrary()
+          ? Lines.sentence(CheckNames.ofLibrary(gate)) + " still fails."
+          : "This check still fails: " + condition;
+      rerun(decide(doubtful, why, RepeatPolicy::isRepeatable));
     }
   }
 

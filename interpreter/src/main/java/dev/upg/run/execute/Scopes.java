@@ -77,7 +77,7 @@ record Scopes(Ledger ledger, Reporter reporter, Clock clock, HarmfulScopes harmf
       // The first failure is the one that counts; what couldn't be restored is reported beside it.
       throw scope.leave().<RuntimeException>map(second -> switch (first) {
         case Failure failure ->
-          failure.beside(second, new Note(NOT_PUT_BACK, scope.shown() + ": " + second.getMessage()));
+          failure.beside(second, new Note(NOT_PUT_BACK, scope.title() + ": " + second.getMessage()));
         case Stopped stopped -> second;
         case RuntimeException bug -> bug;
       }).orElse(first);

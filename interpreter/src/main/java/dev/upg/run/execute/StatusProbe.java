@@ -2,8 +2,10 @@ package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.Mark;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.type.Signature;
 import dev.upg.language.value.Value;
+import dev.upg.run.eval.CheckNames;
 import dev.upg.run.eval.Frame;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +40,9 @@ final class StatusProbe implements HealthCheck {
 
   @Override
   public String title() {
-    return probe.function().qualifiedName().replace("._", ".") + (probe.arguments().isEmpty() ? "()" : "(…)");
+    return LibrarySource.contains(probe.function().declaration().span())
+        ? "the cluster's status"
+        : CheckNames.of(probe.function());
   }
 
   @Override

@@ -52,10 +52,20 @@ public sealed interface PlanItem {
       Map<String, String> values,
       Optional<Boolean> holds, List<PlanItem> nudges, Optional<String> since) implements PlanItem {}
 
-  /** A statement that isn't a change. {@code shown} is its text for people, which saved plans don't compare. */
-  record Remark(Kind kind, String text, Optional<String> since, String shown) implements PlanItem {
+  /**
+   * A statement that isn't a change.
+   *
+   * @param shown its text for people, which saved plans don't compare
+   * @param brief that text without the library's source; empty if nothing else is worth a line
+   */
+  record Remark(Kind kind, String text, Optional<String> since, String shown, Optional<String> brief)
+      implements PlanItem {
     public Remark(Kind kind, String text, Optional<String> since) {
       this(kind, text, since, text);
+    }
+
+    public Remark(Kind kind, String text, Optional<String> since, String shown) {
+      this(kind, text, since, shown, Optional.of(shown));
     }
 
     public enum Kind {
@@ -92,7 +102,7 @@ public sealed interface PlanItem {
     /** @param waves the names of the nodes that work side by side */
     public record Loop(Place route, List<List<String>> waves) {}
 
-    /** A fact of a step, a guard or a scope that the library declares. */
+    /** A fact of a block that the library declares. */
     public static final String LIBRARY = "library";
     /** Facts of a scope: what {@code enter as} and {@code leave as} say. */
     public static final String TEXT = "text";

@@ -46,6 +46,9 @@ record PlannedLoops(Foresight foresight) {
     if (loop.hasSlots() && (most > 1 || chosen.waves().stream().anyMatch(wave -> wave.limit().isPresent()))) {
       facts.put(Block.WAVES, chosen.waves().stream().map(PlannedLoops::text).collect(Collectors.joining("\n")));
     }
+    if (frame.isInLibrary()) {
+      facts.put(Block.LIBRARY, "true");
+    }
     var title = "foreach " + loop.variable().text() + " in " + Lines.oneLine(loop.items().span().text());
     var waves = new Block.Loop(frame.place().route(),
         chosen.waves().stream().map(wave -> wave.items().stream().map(Value::show).toList()).toList());

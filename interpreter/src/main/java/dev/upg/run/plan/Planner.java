@@ -3,8 +3,11 @@ package dev.upg.run.plan;
 import dev.upg.language.check.EnterNames;
 import dev.upg.language.check.PositionCalls;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.library.LibrarySource;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
+import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
@@ -145,10 +148,19 @@ final class Planner implements Interpreter {
     return reporter.hideSecrets(Lines.oneLine(span.text()));
   }
 
-  private String outline(Expression message) {
-    return message instanceof Expression.Template template
-        ? reporter.hideSecrets(Lines.oneLine(template.outline()))
-        : shown(message.span());
+  /** Reports a message whose values aren't known yet. */
+  private void outline(Remark.Kind kind, Expression message, Optional<String> since, Optional<String> inWords) {
+    if (message instanceof Expression.Template template) {
+      foresight.tell(new Remark(kind, reporter.hideSecrets(Lines.oneLine(template.outline())), since));
+    } else {
+      quote(kind, message.span(), since, inWords);
+    }
+  }
+
+  /** Reports source text. A brief plan has {@code inWords} instead of the library's. */
+  private void quote(Remark.Kind kind, Span source, Optional<String> since, Optional<String> inWords) {
+    var text = shown(source);
+    foresight.tell(new Remark(kind, text, since, text, LibrarySource.contains(source) ? inWords : Optional.of(text)));
   }
 
   private Optional<Value> plan(Statement statement, Frame frame) {
@@ -215,16 +227,21 @@ final class Planner implements Interpreter {
       case Statement.Require require -> check(shown(require.condition().span()), since, frame);
       case Statement.If branch -> bothWays(branch, frame, unknown.since());
       case Foreach loop -> foresight.block(Block.Kind.EACH, loop.variable().text() + " in " + shown(loop.items()
-          .span()), Map.of(), since, () -> {
+          .span()), origin(frame), since, () -> {
             var inner = frame.inner();
             inner.environment().unknown(loop.variable().text(), unknown.since());
             inner.environment().unknown(PositionCalls.variable(loop), unknown.since());
             return foresight.onWay(since, () -> inner.run(loop.body()));
           });
       case Statement.Confirm confirm ->
-        foresight.tell(new Remark(Remark.Kind.ASK, outline(confirm.message()), since));
-      case Statement.Say say -> foresight.tell(new Remark(Remark.Kind.SAY, outline(say.message()), since));
-      default -> foresight.tell(new Remark(Remark.Kind.UNKNOWN, shown(statement.span()), since));
+        outline(Remark.Kind.ASK, confirm.message(), since, Optional.of(confirm.id()));
+      case Statement.Say say -> outline(Remark.Kind.SAY, say.message(), since, Optional.empty());
+      default -> {
+        boolean changes = Children.any(statement,
+            part -> part instanceof Statement.With || Term.of(part, frame.module()).isChange());
+        quote(Remark.Kind.UNKNOWN, statement.span(), since,
+            changes ? Optional.of("further changes, which depend on what the run finds") : Optional.empty());
+      }
     }
     return Optional.empty();
   }
@@ -260,10 +277,10 @@ final class Planner implements Interpreter {
       return Optional.empty();
     }
     if (holds.value()) {
-      foresight.tell(new Remark(Remark.Kind.HOLDS, text, holds.since()));
+      quote(Remark.Kind.HOLDS, ensure.condition().span(), holds.since(), Optional.empty());
       return Optional.empty();
     }
-    return foresight.block(Block.Kind.ENSURE, text, Map.of(), holds.since(),
+    return foresight.block(Block.Kind.ENSURE, text, origin(frame), holds.since(),
         () -> foresight.onWay(holds.since(), () -> frame.run(ensure.body())));
   }
 
@@ -304,8 +321,8 @@ final class Planner implements Interpreter {
   }
 
   private void bothWays(Statement.If branch, Frame frame, String since) {
-    maybe(Block.Kind.IF, branch.condition(), Map.of(), since, () -> frame.run(branch.then()));
-    branch.otherwise().ifPresent(otherwise -> maybe(Block.Kind.ELSE, branch.condition(), Map.of(), since,
+    maybe(Block.Kind.IF, branch.condition(), origin(frame), since, () -> frame.run(branch.then()));
+    branch.otherwise().ifPresent(otherwise -> maybe(Block.Kind.ELSE, branch.condition(), origin(frame), since,
         () -> frame.run(otherwise)));
   }
 
@@ -334,7 +351,7 @@ final class Planner implements Interpreter {
     try {
       inside = Calls.insideScope(call, frame);
     } catch (NotKnown unknown) {
-      return foresight.block(Block.Kind.SCOPE, shown, Map.of(), Optional.of(unknown.since()),
+      return foresight.block(Block.Kind.SCOPE, shown, origin(frame), Optional.of(unknown.since()),
           () -> with(with, index + 1, frame));
     }
     var facts = new LinkedHashMap<>(origin(inside));

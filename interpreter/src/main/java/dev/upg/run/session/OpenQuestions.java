@@ -1,5 +1,6 @@
 package dev.upg.run.session;
 
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
@@ -39,8 +40,9 @@ final class OpenQuestions {
 
   private static String text(Statement.Confirm question) {
     var message = question.message();
-    return message instanceof Expression.Template template
-        ? template.outline()
-        : Lines.oneLine(message.span().text());
+    if (message instanceof Expression.Template template) {
+      return template.outline();
+    }
+    return LibrarySource.contains(message.span()) ? "a question of the library" : Lines.oneLine(message.span().text());
   }
 }

@@ -15,11 +15,8 @@ import java.util.stream.Stream;
  * @param isWaiting whether the run stopped at a question
  */
 record Ending(Optional<Cause> cause, boolean isWaiting, List<Command> commands, Screen screen) {
-  /** The cause gets these rows even if the state then scrolls off. */
-  private static final int LEAST_ROWS = 10;
-
   /**
-   * A cause that has to be shortened also comes whole, before the state.
+   * Only the cause is ever shortened.
    *
    * @param more what follows the commands
    * @param reserved the rows that the caller prints afterwards
@@ -28,16 +25,10 @@ record Ending(Optional<Cause> cause, boolean isWaiting, List<Command> commands, 
     var below = Stream.of(correction(), StatusBlock.commands(commands, screen), more).flatMap(List::stream).toList();
     var lines = new ArrayList<>(state);
     cause.map(known -> new CauseText(isWaiting ? "waiting" : "failed", known, screen)).ifPresent(text -> {
-      int width = screen.width().getAsInt();
-      // Two blank lines, and the shell's prompt.
-      int free = screen.height().getAsInt() - Wrap.height(below, width) - reserved - 3;
-      int rows = Math.max(1, Math.max(free - Wrap.height(state, width), Math.min(free, LEAST_ROWS)));
-      if (!text.fits(rows)) {
-        lines.addFirst("");
-        lines.addAll(0, text.whole());
-      }
+      int width = screen.lineWidth();
       lines.add("");
-      lines.addAll(text.within(rows));
+      // A blank line on either side, and the shell's prompt.
+      lines.addAll(text.between(Wrap.height(state, width) + 1, Wrap.height(below, width) + reserved + 2));
       lines.add("");
     });
     lines.addAll(below);

@@ -8,7 +8,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,7 +22,6 @@ final class LiveRun {
   private final Map<Long, Work.Commanding> commands = new LinkedHashMap<>();
   private final List<Work.Stepping> steps = new ArrayList<>();
   private final List<RunEvent.ScopeEntered> scopes = new ArrayList<>();
-  private final Map<Long, RunEvent.GuardEntered> guards = new HashMap<>();
   /** The innermost loop first. */
   private final Deque<LiveLoop> loops = new ArrayDeque<>();
   private Optional<Instant> started = Optional.empty();
@@ -64,9 +62,6 @@ final class LiveRun {
       case RunEvent.ScopeLeft e ->
         scopes.reversed().stream().filter(scope -> scope.scope().equals(e.scope()) && scope.node().equals(e.node()))
             .findFirst().ifPresent(scopes::remove);
-      case RunEvent.GuardEntered e -> guards.put(e.id(), e);
-      case RunEvent.GuardBroken e -> guards.remove(e.id());
-      case RunEvent.GuardLeft e -> guards.remove(e.id());
       case RunEvent.Paused e -> paused.add(e.node());
       case RunEvent.WentOn e -> paused.remove(e.node());
       default -> {
@@ -99,10 +94,6 @@ final class LiveRun {
 
   Optional<RunEvent.WaitStarted> startOf(RunEvent.WaitEnded end) {
     return Optional.ofNullable(waits.get(end.id())).map(Work.Waiting::started);
-  }
-
-  Optional<RunEvent.GuardEntered> startOf(RunEvent.GuardBroken end) {
-    return Optional.ofNullable(guards.get(end.id()));
   }
 
   boolean isRunning() {

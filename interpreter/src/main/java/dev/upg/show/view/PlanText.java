@@ -52,12 +52,31 @@ public final class PlanText {
         case Remark remark -> remark(remark, depth);
         case Block repair when !whole && isRepair(repair) && repair.facts().containsKey(Block.LIBRARY) -> {
         }
-        case Block step when isFolded(step) && step.kind() == Block.Kind.STEP -> foldedStep(step, depth);
-        case Block guard when isFolded(guard) && guard.kind() == Block.Kind.GUARD -> add(guard.items(), depth);
-        case Block scope when isFolded(scope) && scope.facts().containsKey(Block.TEXT) -> foldedScope(scope, depth);
+        case Block block when isFolded(block) -> folded(block, depth);
         case Block block -> block(block, depth);
       }
     });
+  }
+
+  /** A block of the library, without its source. */
+  private void folded(Block block, int depth) {
+    switch (block.kind()) {
+      case STEP -> foldedStep(block, depth);
+      case SCOPE -> foldedScope(block, depth);
+      case GUARD, ENSURE -> add(block.items(), depth);
+      case IF, ELSE -> uncertain(block, depth, "if needed:");
+      case EACH -> uncertain(block, depth, "as often as needed:");
+      case LOOP, NODE, ENTER, LEAVE -> block(block, depth);
+    }
+  }
+
+  /** Omitted if none of its items has a line. */
+  private void uncertain(Block block, int depth, String title) {
+    int before = lines.size();
+    header(block, depth, Mark.NONE, Style.YELLOW, title);
+    if (lines.size() == before + 1) {
+      lines.removeLast();
+    }
   }
 
   private void change(PlanItem.Change change, int depth) {
@@ -137,7 +156,7 @@ public final class PlanText {
 
   /** A scope of the library is its text, which says what is set and restored. */
   private void foldedScope(Block scope, int depth) {
-    line(depth, Mark.DONE, Style.GREEN, "with " + Cells.oneLine(scope.facts().get(Block.TEXT)),
+    line(depth, Mark.DONE, Style.GREEN, "with " + Cells.oneLine(scope.facts().getOrDefault(Block.TEXT, "a temporary setting")),
         Optional.ofNullable(scope.facts().get(Block.RESTORES)).map(text -> "; then restores " + Cells.oneLine(text))
             .orElse(""),
         scope.since());
@@ -180,7 +199,10 @@ public final class PlanText {
   }
 
   private void remark(Remark remark, int depth) {
-    var text = Cells.oneLine(remark.shown());
+    if (!whole && remark.brief().isEmpty()) {
+      return;
+    }
+    var text = Cells.oneLine(whole ? remark.shown() : remark.brief().orElseThrow());
     switch (remark.kind()) {
       case HOLDS -> line(depth, Mark.DONE, Style.GREEN, "already true: " + text, "", remark.since());
       case CHECK -> line(depth, Mark.LOOKS, Style.PLAIN, "require: " + text, "", remark.since());

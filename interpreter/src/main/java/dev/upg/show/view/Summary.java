@@ -124,7 +124,7 @@ final class Summary {
     if (practice) {
       state.add("This was a practice run on a temporary cluster.");
     }
-    end.status().ifPresent(status -> {
+    end.status().filter(status -> !isRefusal(end, status)).ifPresent(status -> {
       state.add("");
       state.addAll(StatusBlock.lines(status, "still set", status.briefSettings(), screen, zone));
     });
@@ -133,6 +133,13 @@ final class Summary {
     // The view adds the log's name, and whether nothing was changed.
     lines.addAll(ending.lines(state, List.of(), end.unchanged() ? 2 : 1));
     return lines;
+  }
+
+  /** Whether the library ended the run before any change, and the state adds nothing to its reason. */
+  private boolean isRefusal(RunEvent.RunEnded end, ClusterStatus status) {
+    return end.unchanged() && end.waitingFor().isEmpty() && cause.filter(Cause::isOfLibrary).isPresent()
+        && status.settings().isEmpty() && status.health().flatMap(ClusterStatus.Health::passes).orElse(true)
+        && status.nodes().stream().allMatch(node -> node.state() == ClusterStatus.State.NOT_TOUCHED);
   }
 
   private static void addSection(List<String> section, List<String> lines) {

@@ -32,7 +32,7 @@ public final class TextView implements EventListener {
   private static final int DETAILS = 2;
 
   /** The failure prompt takes at most these. */
-  private static final int PROMPT_ROWS = 9;
+  private static final int PROMPT_ROWS = 11;
 
   /**
    * What the person at the keys has asked for.
@@ -217,11 +217,11 @@ public final class TextView implements EventListener {
       case RunEvent.Restoring e -> restoring(e);
       // The summary ends with the failure that ends the run.
       case RunEvent.Failed e when e.node().isPresent() || verbosity > 0 -> {
-        failure(e, Integer.MAX_VALUE);
+        failure(e, 0, 1);
         lines.blank();
       }
       case RunEvent.Asked e -> failure(new RunEvent.Failed(e.at(), e.node(), e.diagnostic()),
-          e.person() ? screen.height().getAsInt() - PROMPT_ROWS : Integer.MAX_VALUE);
+          live.scopes().size() + 1, e.person() ? PROMPT_ROWS : 1);
       case RunEvent.Decided e -> decided(e);
       // A person sees what was typed.
       case RunEvent.Answered e when e.beforehand() ->
@@ -247,12 +247,12 @@ public final class TextView implements EventListener {
     return Words.textOr(verbosity == 0 || text.isEmpty() ? text : text + " [" + source + "]", source);
   }
 
-  private void failure(RunEvent.Failed e, int rows) {
+  private void failure(RunEvent.Failed e, int above, int below) {
     lines.blank();
     if (verbosity > 0) {
       lines.print(new Renderer(screen.colour()).render(e.cause(), e.word()));
     } else {
-      new CauseText(e.word(), Cause.of(e.cause()), screen).endingWithin(rows).forEach(lines::print);
+      new CauseText(e.word(), Cause.of(e.cause()), screen).between(above, below).forEach(lines::print);
     }
   }
 
@@ -333,7 +333,7 @@ public final class TextView implements EventListener {
   }
 
   private void broken(RunEvent.GuardBroken e) {
-    var source = live.startOf(e).filter(RunEvent.GuardEntered::detail).isPresent() && verbosity == 0
+    var source = e.detail() && verbosity == 0
         ? "failed"
         : Cells.oneLine(e.condition()) + ": " + ShownValues.of(e.condition(), false, e.values());
     lines.line(e.at(), e.node(), Mark.FAILED, Style.RED, "guard " + source + ": " + Cells.oneLine(e.why()));

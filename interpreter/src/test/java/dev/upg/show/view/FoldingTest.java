@@ -29,7 +29,7 @@ class FoldingTest {
       new RunEvent.CommandEnded(at(71), 4, "kv-1", Optional.of(0), SECOND),
       new RunEvent.CommandStarted(at(71), 5, "kv-1", true, "move 3", Optional.empty(), true),
       new RunEvent.CommandEnded(at(72), 5, "kv-1", Optional.of(1), SECOND),
-      new RunEvent.GuardBroken(at(73), 1, NODE, "up(others)", "kv-2 is down", Map.of()),
+      new RunEvent.GuardBroken(at(73), 1, NODE, "up(others)", "kv-2 is down", Map.of(), true),
       new RunEvent.StepEnded(at(73), NODE, "drain", false, SECOND, true, false, false));
 
   @Test

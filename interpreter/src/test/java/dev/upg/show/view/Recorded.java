@@ -52,7 +52,7 @@ public final class Recorded {
     run.add(new RunEvent.Failed(at(93), Optional.of("replica-10"), failure()));
     run.add(new RunEvent.NodeEnded(at(93), "replica-10", false, false, seconds(3), false, false, false));
     run.add(new RunEvent.GuardBroken(at(93), 50, NOBODY, "cluster.healthy()", "too few replicas",
-        Map.of("cluster.healthy()", "false")));
+        Map.of("cluster.healthy()", "false"), false));
     run.add(new RunEvent.GuardLeft(at(93), 51, NOBODY, "cluster.lag() < 5"));
     run.add(new RunEvent.ScopeLeft(at(94), NOBODY, "cluster.meta_level(\"steady\")", false, "", false, false));
     run.add(new RunEvent.Measured(at(95), "without-primary", "partitions without a primary", Duration.ZERO, Map.of()));

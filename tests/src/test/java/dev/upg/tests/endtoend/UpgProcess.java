@@ -1,6 +1,7 @@
 package dev.upg.tests.endtoend;
 
 import dev.upg.Signals;
+import dev.upg.cli.ScreenRule;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,11 +18,13 @@ public final class UpgProcess implements AutoCloseable {
   public static final List<String> OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
       "-XX:-UsePerfData", "-Xmn16m");
 
+  private final ProcessBuilder builder;
   private final Process process;
   private final BufferedReader reader;
   private final StringBuilder seen = new StringBuilder();
 
   private UpgProcess(ProcessBuilder builder) throws IOException {
+    this.builder = builder;
     builder.environment().put("LC_ALL", "C.UTF-8");
     builder.environment().put("TMPDIR", builder.directory().toString());
     builder.environment().put("UPG_LOCK_DIR", builder.directory().toString());
@@ -113,6 +116,7 @@ public final class UpgProcess implements AutoCloseable {
     for (var line = reader.readLine(); line != null; line = reader.readLine()) {
       seen.append(line).append('\n');
     }
+    ScreenRule.assertOn(builder.command(), seen(), builder.directory().toPath());
     return process.waitFor();
   }
 

@@ -1,6 +1,7 @@
 package dev.upg.tests.endtoend;
 
 import dev.upg.cases.ListJournal;
+import dev.upg.cli.ScreenRule;
 import dev.upg.cli.Session;
 import dev.upg.clusters.pegasus.PegasusLayout;
 import dev.upg.clusters.pegasus.PegasusPractice;
@@ -231,6 +232,7 @@ final class Upgrade implements AutoCloseable {
       running.set(run);
       var outcome = run.execute();
       LastCheckRule.assertOn(playbook, journal.copy());
+      ScreenRule.assertOn(events, playbook);
       return new Result(outcome, List.copyOf(events), Map.copyOf(waited));
     }
   }

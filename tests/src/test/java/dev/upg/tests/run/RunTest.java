@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Golden;
 import dev.upg.Thorough;
 import dev.upg.cases.ListJournal;
+import dev.upg.cli.ScreenRule;
 import dev.upg.inventory.InventoryReader;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.run.bind.Binder;
@@ -27,7 +28,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
@@ -103,6 +106,7 @@ final class RunTest {
     var bound = bound(file, script);
     var clock = new HandClock();
     var lines = new EventLines();
+    var events = new ConcurrentLinkedQueue<RunEvent>();
     var run = new AtomicReference<Run>();
     var connector = script.hosts(clock, line -> {
       script.stopAt.filter(line::contains).ifPresent(found -> run.get().stop("test"));
@@ -118,6 +122,7 @@ final class RunTest {
             Optional::empty, Optional.empty(), Optional.of(Duration.ofMinutes(1)).filter(limit -> script.checksHealth)),
         clock, event -> {
           lines.on(event);
+          events.add(event);
           if (event instanceof RunEvent.Paused) {
             clock.every(script.goOnAfter.orElseThrow(), () -> run.get().pause(false));
           }
@@ -130,6 +135,7 @@ final class RunTest {
         new Recording(new ListJournal(), History.none(), "", false)));
     var outcome = run.get().execute();
     assertFalse(Thread.interrupted(), "the interrupt of a stop outlives the run");
+    ScreenRule.assertOn(List.copyOf(events), file);
     var text = lines.text(script.byNode);
     assertTrue(text.contains(outcome + "\n"), text);
     return text;
