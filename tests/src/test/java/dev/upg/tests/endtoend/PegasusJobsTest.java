@@ -81,6 +81,10 @@ final class PegasusJobsTest extends PegasusAdvice {
     cluster = new Upgrade("never-starts=" + NODE);
     fails(run("upgrade.upg", "--limit", NODE), "exited after it was started");
     succeeds(cluster.session(folder).run("abort"));
+    var planned = cluster.command(Upgrade.playbook("rollback.upg"), "--set", "version=2.4.0", "--set", "archive=");
+    planned[0] = "plan";
+    var plan = succeeds(cluster.session(folder).run(planned));
+    assertTrue(plan.contains("already down") && !plan.contains("migrate the primaries"), plan);
     var rolledBack = succeeds(run("rollback.upg", "--set", "version=2.4.0", "--set", "archive="));
     assertFalse(rolledBack.contains("nothing was installed"), rolledBack);
     assertEquals("2.4.0", cluster.now().node(NODE).version());

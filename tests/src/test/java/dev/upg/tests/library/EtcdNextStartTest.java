@@ -17,7 +17,7 @@ class EtcdNextStartTest {
           use etcd
           use service
           inventory {
-            group host: etcd.Member { nodes 1; port: int = 2379; etcdctl_options: string = ""; start_command: string? = "sh start" }
+            group host: etcd.Member { nodes 1; port: int = 0; etcdctl_options: string = ""; start_command: string? = "sh start" }
           }
           %s
           """);

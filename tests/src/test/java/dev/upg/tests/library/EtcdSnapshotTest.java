@@ -18,7 +18,7 @@ class EtcdSnapshotTest {
       use etcd
       inventory {
         group host {
-          nodes 1; home: path; port: int = 2379; endpoint: string?; etcdctl_options: string = ""
+          nodes 1; home: path; port: int = 0; endpoint: string?; etcdctl_options: string = ""
           unit: string?; start_command: string?; stop_command: string?; log: path?
         }
       }
