@@ -58,7 +58,7 @@ final class DownNodesTest {
       "put(app[1]); wait until running(app[1]) == version timeout 1s; put(app[0])"})
   void theNodeThatIsDownGoesFirstAndAlone(String rollback) throws IOException {
     failAt("a2", rollback);
-    var back = upg(0, session, "rollback --yes");
+    var back = upg(0, session, "rollback --yes -v");
     assertEquals("a2=1.0 a1=1.0", servers.changes());
     assertTrue(back.out().indexOf("a2") < back.out().indexOf("a1"), "the plan has that order too: " + back.out());
   }
@@ -97,10 +97,9 @@ final class DownNodesTest {
   void oneThatTheUpgradeNeverChangedMustBeStartedBeforeAHealthyOneStops() throws IOException {
     failAt("a2", "foreach node in app { TURN }");
     servers.remove("a4.up");
-    assertEnds(session.run("rollback", "--yes"), 2, "`a1` was not changed: a4 may still be down");
-    upg(0, session, "rollback --yes --limit a2");
+    assertEnds(session.run("rollback", "--yes"), 3, "`a1` was not changed: a4 may still be down");
     servers.write("a4.up", "1.0\n");
-    upg(0, session, "rollback --yes");
+    upg(0, session, "resume");
     assertEquals("a2=1.0 a1=1.0", servers.changes());
   }
 
@@ -121,7 +120,7 @@ final class DownNodesTest {
           + "foreach node in app { remote node \"true\"; wait until installed(node) timeout 1s; start(node) }"})
   void noServerFollowsANodeThatNoCheckHasFoundUp(String rollback) throws IOException {
     failAt("a2", rollback);
-    assertEnds(session.run("rollback", "--yes"), 2, "`a1` was not changed: a2 may still be down", "`wait until`",
+    assertEnds(session.run("rollback", "--yes", "-v"), 2, "`a1` was not changed: a2 may still be down", "`wait until`",
         "`upg rollback --limit a2`", "`@interlock`");
     assertEquals("", servers.changes());
     servers.write("a2.bad-1.0", "");

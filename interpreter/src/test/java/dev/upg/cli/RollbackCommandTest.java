@@ -58,7 +58,8 @@ final class RollbackCommandTest {
     assertEnds(failed, 3, "continue     upg resume", "rollback     upg rollback   returns kv-2, kv-1 to 1.0");
     var run = runName(failed);
     assertEnds(session.run("show"), 0, "rollback     upg rollback " + run);
-    assertEnds(session.run("rollback"), 2, "Rollback\n", "Return kv-2, kv-1 to 1.0, and end run " + run + "?",
+    assertEnds(session.run("rollback"), 2, "Rollback, planned from the record", "may be down  kv-2", "restores     leaders off kv-2",
+        "Return kv-2, kv-1 to 1.0, and end run " + run + "?",
         "add `--yes`");
     assertEquals("2.0 down(away) 1.0 on", store.state());
     assertEquals(Set.of(run), store.lockHolders());
@@ -73,6 +74,33 @@ final class RollbackCommandTest {
     assertEnds(session.run("show", run), 0, "rolled back  kv-1, kv-2, by run ",
         "nodes        kv-3: not touched\nstill set    nothing");
     assertEnds(session.run("rollback"), 2, "Run " + run + " has been rolled back already");
+  }
+
+  @Test
+  void aRollbackThatItsChecksRefuseLeavesTheRunAsItWas() throws IOException {
+    var run = failAt("kv-2", "");
+    Files.writeString(root.resolve("balancer"), "off\n");
+    var refused = store.checkout(root, "").answering("y").run("rollback", "--set", "note=a b");
+    assertEnds(refused, 2, "the balancer is off", "may be down", "upg rollback " + run + " --set note='a b'");
+    assertFalse(refused.seen().contains("upg resume") || refused.seen().contains("or stop?"), refused.seen());
+    assertEquals(Set.of(run), store.lockHolders());
+
+    Files.writeString(root.resolve("balancer"), "on\n");
+    store.remove("kv-2/broken-2.0");
+    upg(0, session, "resume --rerun");
+    assertEquals("2.0 2.0 2.0 on", store.state());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rollback --yes, 1", "rollback --yes -v, 2"})
+  void onlyTheFullPlanRepeatsThePreflight(String command, int probes) throws IOException {
+    failAt("kv-1", "");
+    var playbook = root.resolve("rollback.upg");
+    Files.writeString(playbook, Files.readString(playbook).replace("kv.roll(",
+        "require (probe servers[0] in servers[0].home \"sh ../count\").code == 0\nkv.roll("));
+    Files.writeString(root.resolve("count"), "echo probe >> ../probes");
+    upg(0, session, command);
+    assertEquals(probes, Files.readAllLines(root.resolve("probes")).size());
   }
 
   @Test
@@ -101,7 +129,7 @@ final class RollbackCommandTest {
     var run = failAt("kv-3", "");
     assertEnds(session.run("rollback", "--yes", "--limit", "kv-1"), 2, "kv-3 may be down, and must go first");
     assertEnds(session.run("rollback", "--yes", "--limit", "!kv-2"), 0,
-        "This takes 2 runs, each with its own plan: kv-3 to 1.2; kv-1 to 1.0.",
+        "This takes 2 runs: kv-3 to 1.2; kv-1 to 1.0.",
         "Not rolled back: kv-2. To return them too: `upg rollback " + run + "`");
     assertEquals("1.0 2.0 1.2 on", store.state());
     assertEquals(Set.of(), store.lockHolders());

@@ -10,6 +10,7 @@ import dev.upg.cli.options.RunOptions.Format;
 import dev.upg.cli.options.StoreOptions;
 import dev.upg.cli.options.StoredOptions;
 import dev.upg.cli.running.CommandLineRun;
+import dev.upg.cli.running.LockSearch;
 import dev.upg.cli.running.Rollback;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.run.journal.Entry;
@@ -46,7 +47,8 @@ abstract class ContinueCommand extends Subcommand {
   private Optional<Path> settingsFile = Optional.empty();
 
   @Option(names = {"-i",
-      "--inventory"}, paramLabel = "FILE", description = "For a run in a store: where its inventory is on this machine; may be repeated.")
+      "--inventory"}, paramLabel = "FILE", description = "For a run in a store: where its inventory is on this machine; may be repeated. "
+          + "Without a store: show the run of another directory that holds these nodes.")
   private List<Path> inventories = List.of();
 
   @Mixin
@@ -93,7 +95,7 @@ abstract class ContinueCommand extends Subcommand {
   private int execute(RunStore store, Map<String, String> given, Map<String, String> givenUp)
       throws IOException, EarlierRuns.Unavailable {
     if (!inventories.isEmpty() && !store.isShared()) {
-      return environment.refuse("A run in this directory remembers its inventory; remove `-i`");
+      return new LockSearch(environment, inventories, nodes.access(sshConfig)).report(store, policy.policy(environment).colour());
     }
     var runs = new EarlierRuns(store, found -> {
       if (policy.policy(environment).format() != Format.json) {

@@ -11,7 +11,9 @@ import dev.upg.run.clock.Clock;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.EarlierRuns;
+import dev.upg.run.session.RollbackAdvice;
 import dev.upg.show.view.RunJson;
 import dev.upg.show.view.RunPage;
 import java.io.IOException;
@@ -62,10 +64,10 @@ final class ShowCommand extends Subcommand {
     if (logOnly && (follow || format == Format.json)) {
       throw new InvalidArguments("`--log` can't be combined with `--follow` or `--format json`");
     }
-    return stores.use(environment, store -> show(new EarlierRuns(store).find(run)));
+    return stores.use(environment, store -> show(new EarlierRuns(store).find(run), store));
   }
 
-  private int show(EarlierRuns.Found found) throws IOException, InterruptedException {
+  private int show(EarlierRuns.Found found, RunStore store) throws IOException, InterruptedException {
     if (logOnly) {
       try (var reader = reader(found.folder(), RunFiles.LOG)) {
         print(reader);
@@ -91,6 +93,7 @@ final class ShowCommand extends Subcommand {
     if (found.record().isEmpty()) {
       return Exit.PROBLEMS;
     }
+    RollbackAdvice.after(found.record().get(), store).map(Cells::visible).ifPresent(environment.out()::println);
     var state = found.record().get().state();
     return follow && state != RunRecord.State.SUCCEEDED && state != RunRecord.State.ABORTED ? Exit.STOPPED : Exit.FINE;
   }

@@ -1,7 +1,6 @@
 package dev.upg.cli.running;
 
 import dev.upg.cli.options.RunOptions;
-import dev.upg.cli.options.RunPolicy;
 import dev.upg.cli.options.RunTarget;
 import dev.upg.cli.options.StoredOptions;
 import dev.upg.cli.terminal.Environment;
@@ -13,70 +12,34 @@ import dev.upg.language.diagnostic.Names;
 import dev.upg.language.source.FileErrors;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
+import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.execute.Confirmation;
+import dev.upg.run.execute.RollbackRefusal;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.history.WayBack;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.LaterRuns;
+import dev.upg.run.session.RollbackAdvice;
 import dev.upg.run.session.RolledBack;
+import dev.upg.run.session.VersionHistory.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /**
- * Rolls back a run whose own playbook is prepared: settles it, then plans, asks and runs the playbook that it names.
+ * Rolls back a run whose own playbook is prepared: settles it, then shows what will happen, asks, and runs the playbook that it names.
  *
  * @param original that run
  * @param target has the parameters that it was given
  */
 public record Rollback(CommandLineRun original, RunStore store, Bound bound, RunTarget target, StopSignals signals) {
-  /**
-   * What the operator has asked for.
-   *
-   * @param settings replace the recorded parameters
-   * @param limit as for {@code --limit}
-   * @param isConfirmed whether there is no need to ask
-   */
-  public record Request(Map<String, String> settings, List<String> limit, RunPolicy policy, boolean isConfirmed) {}
-
-  /** Why a run can't be rolled back; empty if it can, or if its journal has to be completed first. */
-  public static Optional<String> refusal(RunRecord record) throws IOException {
-    var start = "Run " + record.folder().name() + " can't be rolled back: ";
-    var way = record.wayBack();
-    if (record.rollbackPlaybook().isEmpty()) {
-      if (record.finalized().isPresent()) {
-        return Optional.of(start + "the run " + record.finalized().get() + "\nupg: Nothing was changed.");
-      }
-      return Optional.of(
-          start + "its playbook named no rollback with `## @rollback PLAYBOOK`.\nupg: Run one yourself with `upg run`"
-              + (record.isHalfDone()
-                  ? " and `--take-over " + record.folder().name() + "`, then `" + record.abort() + "`."
-                  : ".")
-              + " To roll back an earlier run, name it.");
-    }
-    if (way.isEmpty()) {
-      return Optional
-          .of(start + "it has changed no server"
-              + (record.state().canGoOn() ? "; end it with `" + record.abort() + "`" : ""))
-          .filter(any -> !record.isEndUnknown());
-    }
-    if (RolledBack.returned(record.folder()).keySet().containsAll(way.get().nodes().keySet())) {
-      return Optional
-          .of("Run " + record.folder().name() + " has been rolled back already; see `" + show(record) + "`");
-    }
-    return way.get().obstacle().map(why -> start + why + "\nupg: Nothing was changed."
-        + (record.state().canGoOn() ? " Fix the cause of its failure, then run `" + record.resume() + "`." : ""));
-  }
-
-  private static String show(RunRecord record) {
-    return "upg show " + record.folder().name() + record.folder().storeOption();
-  }
-
   private Environment environment() {
     return original.preparation().environment();
   }
@@ -95,8 +58,8 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
     display().progress("\n");
     try {
       int status = execute(Continuation.of(run, true, false, false),
-          new Request(Map.of(), List.of(), options().policy().afterFailure(),
-              options().policy().onFailure().rollsBack()));
+          new RollbackRequest(Map.of(), List.of(), Optional.empty(), options().policy().afterFailure(),
+              new AtomicBoolean(options().policy().onFailure().rollsBack())));
       display().hint("Run " + run.name() + " has failed, and "
           + (status == Exit.FINE ? "was rolled back." : "its rollback is not complete."));
     } catch (IOException e) {
@@ -105,7 +68,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
   }
 
   /** Rolls back a run, which is given as an abort would continue it. */
-  public int execute(Continuation run, Request request) {
+  public int execute(Continuation run, RollbackRequest request) {
     try {
       if (RolledBack.isUnsettled(run.record())) {
         // A setting that it can't restore now may need the server that is down. The rollback tries again at its end.
@@ -116,7 +79,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
         }
         display().progress("\n");
       }
-      return batches(run.readAgain(), request);
+      return select(run.readAgain(), request);
     } catch (IOException e) {
       return unreadable(e);
     } catch (InterruptedException e) {
@@ -124,75 +87,104 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
     }
   }
 
-  private int batches(Continuation run, Request request) throws IOException, InterruptedException {
-    var refusal = refusal(run.record());
-    if (refusal.isPresent()) {
-      return environment().refuse(refusal.get());
-    }
-    var later = LaterRuns.of(run.record(), store, Optional.empty());
-    if (later.obstacle().isPresent()) {
-      return environment().refuse(
-          "Run " + run.folder().name() + " can't be rolled back: " + later.obstacle().get()
-              + "\nupg: Nothing was changed.");
-    }
-    var way = run.record().wayBack().orElseThrow();
+  /** Finds the nodes to return, and returns those that are this run's turn. */
+  private int select(Continuation run, RollbackRequest request) throws IOException, InterruptedException {
     var diagnostics = new Diagnostics();
     var limit = Binder.limit(request.limit(), target.inventory(), bound.groups(), false, diagnostics);
     if (diagnostics.hasErrors()) {
       display().tell(diagnostics.sorted());
       return Exit.REFUSED;
     }
-    var gone = way.nodes().keySet().stream().filter(node -> !bound.addresses().containsKey(node)).toList();
-    if (!gone.isEmpty()) {
-      display()
-          .hint("warning: no longer in the inventory, and so not rolled back: " + Names.of(gone));
+    Predicate<String> isSelected = node -> isPresent(node, run) && limit.map(names -> names.contains(node)).orElse(true);
+    if (request.goal().isPresent()) {
+      var route = RollbackRoute.of(request.goal().get(), run.record(), store, isSelected);
+      var refusal = route.refusal(request);
+      if (refusal.isPresent()) {
+        return environment().refuse(refusal.get());
+      }
+      boolean isNext = !route.steps().isEmpty() && route.steps().getFirst().name().equals(run.folder().name());
+      return isNext ? batches(run, route.steps(), request) : Exit.FINE;
     }
+    var advice = new RollbackAdvice(run.record(), store);
+    var refusal = advice.refusal();
+    if (refusal.isPresent()) {
+      return environment().refuse(refusal.get());
+    }
+    return batches(run, List.of(new Step(run.record(), left(run).stream().filter(isSelected).toList())), request);
+  }
+
+  /** @param steps all that the command has yet to take. The first is this run's */
+  private int batches(Continuation run, List<Step> steps, RollbackRequest request) throws IOException, InterruptedException {
+    var gone = RolledBack.left(run.record()).stream().filter(node -> !bound.addresses().containsKey(node)).toList();
+    if (!gone.isEmpty()) {
+      display().hint("warning: no longer in the inventory, and so not rolled back: " + Names.of(gone));
+    }
+    var advice = new RollbackAdvice(run.record(), store);
     var left = left(run);
     if (left.isEmpty()) {
-      return environment().refuse("No node of run " + run.folder().name() + " is left to roll back");
+      return environment().refuse("No node of run " + run.folder().name() + " is left to roll back"
+          + (run.record().state().canGoOn() ? "; end it with `" + run.record().abort() + "`" : "") + advice.next());
     }
-    var selected = left.stream().filter(node -> limit.map(names -> names.contains(node)).orElse(true)).toList();
-    var mayBeDown = later.mayBeDown();
+    var selected = steps.getFirst().nodes();
+    var mayBeDown = LaterRuns.of(run.record(), store, Optional.empty()).mayBeDown();
     var down = mayBeDown.stream().filter(node -> left.contains(node) && !selected.contains(node)).toList();
     if (selected.isEmpty() || !down.isEmpty()) {
       return environment().refuse(selected.isEmpty()
           ? "`--limit` selects none of the nodes that are left to roll back: " + Names.of(left)
+              + advice.rest(Optional.empty()).map(text -> "\nupg: " + text).orElse("")
           : Names.of(down) + " may be down, and must go first: add it to `--limit`");
     }
-    var batches = way.inOrder(selected::contains, mayBeDown::contains, request.settings());
+    var way = request.way(steps.getFirst());
+    var batches = way.inOrder(mayBeDown::contains);
     if (batches.size() > 1) {
-      display()
-          .hint("This takes " + batches.size() + " runs, each with its own plan: " + WayBack.text(batches) + ".\n");
+      display().hint("This takes " + batches.size() + " runs: " + WayBack.text(batches) + ".\n");
     }
     for (var batch : batches) {
-      int status = batch(run.readAgain(), Path.of(way.playbook()), batch.getValue(), batch.getKey(), request);
+      var outline = new RollbackOutline(request, steps, down(run));
+      int status = batch(run.readAgain(), Path.of(way.playbook()), batch.getValue(), batch.getKey(), outline,
+          batch.equals(batches.getFirst()));
       if (status != Exit.FINE) {
+        // A server that an earlier run has broken can hold up this rollback.
+        if (status == Exit.REFUSED && request.isConfirmed().get()) {
+          advice.rest(Optional.empty()).ifPresent(display()::hint);
+        }
         return status;
       }
     }
-    return reportRest(run);
+    if (steps.size() > 1) {
+      display().progress("\n");
+      return Exit.FINE;
+    }
+    return reportRest(run, request.goal());
   }
 
   /** The changed nodes that no rollback has returned. */
   private List<String> left(Continuation run) throws IOException {
-    var returned = RolledBack.returned(run.folder());
-    return run.record().wayBack().stream().flatMap(way -> way.nodes().keySet().stream())
-        .filter(
-            node -> !returned.containsKey(node) && !run.givenUp().contains(node) && bound.addresses().containsKey(node))
-        .toList();
+    return RolledBack.left(run.record()).stream().filter(node -> isPresent(node, run)).toList();
   }
 
-  private int reportRest(Continuation run) throws IOException {
+  private boolean isPresent(String node, Continuation run) {
+    return !run.givenUp().contains(node) && bound.addresses().containsKey(node);
+  }
+
+  private List<ClusterStatus.Node> down(Continuation run) throws IOException {
+    var left = left(run);
+    return LaterRuns.of(run.record(), store, Optional.empty()).down().stream().filter(node -> left.contains(node.name())).toList();
+  }
+
+  private int reportRest(Continuation run, Optional<String> goal) throws IOException {
     var left = left(run);
     if (!left.isEmpty()) {
       display().hint(
           "Not rolled back: " + Names.of(left) + ". To return them too: `" + run.record().command("rollback") + "`");
     }
+    new RollbackAdvice(run.record(), store).rest(goal).ifPresent(display()::hint);
     return Exit.FINE;
   }
 
   private int batch(Continuation run, Path playbook, List<String> nodes, Map<String, String> parameters,
-      Request request) throws IOException, InterruptedException {
+      RollbackOutline outline, boolean isFirst) throws IOException, InterruptedException {
+    var request = outline.request();
     var settings = new TreeMap<>(parameters);
     var options = options().rollingBack(playbook, settings, nodes, run.allGivenUp(), request.policy());
     var rollback = original.then(options, Optional.empty());
@@ -213,30 +205,39 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
     if (own.isEmpty()) {
       return Exit.REFUSED;
     }
-    // A program that reads events has no use for the plan, and the run has its own preflight.
-    int planned = options.policy().format() == RunOptions.Format.json
-        ? Exit.FINE
-        : new PlanSession(environment(), options, Optional.empty(), store, Optional.of(run.folder())).plan(preparation,
-            own.get(), target, signals);
-    preparation.display().progress("\n");
-    if (planned != Exit.FINE) {
-      environment().refuse(
-          "The rollback was not started. Fix the cause, then try again; `upg rollback --set NAME=VALUE` changes a parameter.");
-      return planned == Exit.PROBLEMS ? Exit.REFUSED : planned;
+    var again = options.practice().isPresent()
+        ? ClusterStatus.Command.AGAIN.text()
+        : request.command(run.record(), own.get().program());
+    // A program that reads events gets no plan, and resumes a rollback whose preflight has failed.
+    boolean isForPeople = options.policy().format() == RunOptions.Format.text;
+    if (isForPeople && options.policy().verbosity() > 0) {
+      preparation.display().progress("Planning the rollback…");
+      int planned = new PlanSession(environment(), options, Optional.empty(), store, Optional.of(run.folder()))
+          .plan(preparation, own.get(), target, signals);
+      preparation.display().progress("\n");
+      if (planned != Exit.FINE) {
+        environment().refuse("The rollback was not started. Fix the cause, then: " + again);
+        return planned == Exit.PROBLEMS ? Exit.REFUSED : planned;
+      }
+    } else {
+      preparation.display().progress(isFirst ? outline.text(own.get().program().title()) : "\n");
     }
-    var question = "Return " + WayBack.text(nodes, parameters)
-        + (run.record().state().canGoOn() ? ", and end run " + run.folder().name() : "") + "?";
-    return request.isConfirmed() || isConfirmed(question, preparation.display(), run)
-        ? rollback.run(own.get(), target, signals, store, Optional.empty(), Optional.of(undone(run)))
-        : Exit.REFUSED;
+    if (!request.isConfirmed().get() && !isConfirmed(outline.question(), preparation.display(), run.record())) {
+      return Exit.REFUSED;
+    }
+    request.isConfirmed().set(true);
+    var refusal = isForPeople ? Optional.of(new RollbackRefusal(again, outline.down())) : Optional.<RollbackRefusal>empty();
+    return rollback.run(own.get(), target, signals, store, Optional.empty(),
+        Optional.of(undone(run, request.goal(), refusal)));
   }
 
-  private boolean isConfirmed(String question, RunDisplay display, Continuation run) throws InterruptedException {
+  private boolean isConfirmed(String question, RunDisplay display, RunRecord run) throws InterruptedException {
     try {
       if (display.confirmBeforeRun(question)) {
         return true;
       }
-      display.hint("Nothing was rolled back. `" + show(run.record()) + "` has the state, and what to type.");
+      display.hint("Nothing was rolled back. `upg show " + run.folder().name() + run.folder().storeOption()
+          + "` has the state, and what to type.");
     } catch (Confirmation.CannotAsk e) {
       environment().refuse(question + "\nupg: There is no terminal to ask. To answer yes, add `--yes`.");
     }
@@ -246,6 +247,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
   /** Resumes or aborts a rollback of the run. */
   public int continueWith(CommandLineRun rollback, Continuation run, Continuation continued) {
     Bound.Undone facts;
+    RolledBack undone;
     try {
       var obstacle = LaterRuns.of(run.record(), store, Optional.of(continued.folder())).obstacle();
       if (obstacle.isPresent() && !continued.aborting()) {
@@ -253,15 +255,16 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
             + "\nupg: End it with `" + continued.record().abort() + "`.");
       }
       facts = facts(run, rollback.preparation().options().limit(), Optional.of(continued.folder()));
+      undone = undone(run, continued.record().rollbackGoal(), Optional.empty());
     } catch (IOException e) {
       return unreadable(e);
     }
     int status = rollback.compileRollback(store)
         .flatMap(compiled -> rollback.preparation().bind(compiled, target, bound)).map(own -> own.undoing(facts))
-        .map(own -> rollback.run(own, target, signals, store, Optional.empty(), Optional.of(undone(run))))
+        .map(own -> rollback.run(own, target, signals, store, Optional.empty(), Optional.of(undone)))
         .orElse(Exit.REFUSED);
     try {
-      return status == Exit.FINE ? reportRest(run) : status;
+      return status == Exit.FINE ? reportRest(run, undone.goal()) : status;
     } catch (IOException e) {
       return status;
     }
@@ -274,10 +277,11 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
         .withDown(later.unchecked().stream().filter(bound.addresses()::containsKey).toList());
   }
 
-  private RolledBack undone(Continuation run) {
+  private RolledBack undone(Continuation run, Optional<String> goal, Optional<RollbackRefusal> refusal) throws IOException {
     var facts = StoredOptions.facts(options(), bound, target, store, environment());
     run.record().rollbackPlaybook().ifPresent(file -> facts.put(WayBack.PLAYBOOK, file));
-    return new RolledBack(run, bound, environment().resolve(options().playbook()), facts);
+    return new RolledBack(run, bound, environment().resolve(options().playbook()), facts,
+        LaterRuns.of(run.record(), store, Optional.empty()).reverted(), goal, refusal);
   }
 
   private int unreadable(IOException e) {

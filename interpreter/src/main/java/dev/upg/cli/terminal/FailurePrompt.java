@@ -78,7 +78,7 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell s
     matter.node().filter(node -> matter.canGiveUp()).ifPresent(node -> menu.put("give-up",
         "continue without " + node.name() + ", which is dead for good (asks for a reason)"));
     matter.wayBack().filter(way -> way.obstacle().isEmpty()).ifPresent(
-        way -> menu.put("rollback", "return " + Cells.oneLine(way.text()) + " (shows the plan and asks first)"));
+        way -> menu.put("rollback", "return " + Cells.oneLine(way.text()) + " (asks first)"));
     menu.put("stop", "restore settings and stop; " + (shell.practice()
         ? "a practice run can't be resumed"
         : "continue later with `upg resume" + matter.resumeOptions() + "`"));

@@ -222,7 +222,7 @@ final class Trial implements AutoCloseable {
     var later = new LaterRuns(record, List.of());
     var down = later.mayBeDown();
     var left = new ArrayList<>(way.nodes().keySet());
-    for (var batch : way.inOrder(node -> true, down::contains, Map.of())) {
+    for (var batch : way.inOrder(down::contains)) {
       // The operator passes a version that the run hasn't recorded.
       var parameters = new HashMap<>(batch.getKey());
       parameters.putIfAbsent(WayBack.VERSION, before.servers().getFirst().version());

@@ -12,6 +12,7 @@ final class ChangePermit {
   private final Permission permission;
   private final HealthGates gates;
   private volatile boolean clusterLost;
+  private volatile boolean wasAsked;
 
   ChangePermit(Permission permission, HealthGates gates) {
     this.permission = permission;
@@ -20,6 +21,7 @@ final class ChangePermit {
 
   /** @throws Failure when no change may be made any more, or on this node, not even one that puts something back */
   void mayChange(Value.NodeRef node, Span at) {
+    wasAsked = true;
     try {
       requireCluster(at);
       gates.changes(node.name());
@@ -42,6 +44,11 @@ final class ChangePermit {
       throw Failure.of(Diagnostic.failed(Code.CLUSTER_LOST, "This run can't continue: " + refusal.get(),
           at, "this change was not made"));
     }
+  }
+
+  /** Whether this process has come to a change, even one that was never sent. */
+  boolean wasAsked() {
+    return wasAsked;
   }
 
   /** A change was refused since the cluster may belong to another run. */

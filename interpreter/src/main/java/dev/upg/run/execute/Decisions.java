@@ -44,9 +44,9 @@ final class Decisions {
   private final Ledger ledger;
   private final Program program;
   private final Questions questions;
-  private final Optional<FailurePolicy> policy;
+  private final Supplier<Optional<FailurePolicy>> policy;
 
-  Decisions(RunServices run, Program program, Questions questions, Optional<FailurePolicy> policy) {
+  Decisions(RunServices run, Program program, Questions questions, Supplier<Optional<FailurePolicy>> policy) {
     this.run = run;
     this.ledger = run.ledger();
     this.program = program;
@@ -94,7 +94,7 @@ final class Decisions {
         && (!failure.isGuard() || ((statement instanceof Statement.Guard || statement instanceof Statement.With)
             && !frame.place().isIn(Step.Part.BODY)));
     boolean saysItself = statement instanceof Statement.Fail || statement instanceof Statement.Confirm;
-    return isOwn && isOpen && !saysItself && policy.isPresent() && !run.stopping().isStopAsked()
+    return isOwn && isOpen && !saysItself && policy.get().isPresent() && !run.stopping().isStopAsked()
         && failure.goneNode().isEmpty()
         && !frame.cancelled().getAsBoolean();
   }
@@ -166,14 +166,14 @@ final class Decisions {
     }
     try {
       return run.stopping().unlessStopped(() -> {
-        var decided = policy.orElseThrow().beforehand(matter);
+        var decided = policy.get().orElseThrow().beforehand(matter);
         if (decided.isEmpty()) {
           questions.reportStillSet();
         }
         run.reporter().report(now -> new RunEvent.Asked(now, node, matter.failure(), decided.isEmpty()));
         if (decided.isEmpty()) {
           return questions.waiting("what to do about: " + matter.failure().title(),
-              () -> policy.orElseThrow().decide(matter));
+              () -> policy.get().orElseThrow().decide(matter));
         }
         if (decided.get().choice() == FailurePolicy.Choice.RETRY) {
           run.clock().sleepAtWork(RETRY_AFTER);

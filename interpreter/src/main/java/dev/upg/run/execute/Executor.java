@@ -59,7 +59,7 @@ final class Executor implements Interpreter {
   private final LastChecks lastChecks;
 
   Executor(Program program, RunServices run, Questions questions, HealthGates gates, Loops loops,
-      Optional<FailurePolicy> onFailure) {
+      Supplier<Optional<FailurePolicy>> onFailure) {
     this.program = program;
     this.run = run;
     this.reporter = run.reporter();
@@ -81,7 +81,7 @@ final class Executor implements Interpreter {
     var pause = new Pause(run, questions.harmful());
     var loops = new Loops(run, new NodeFailures(), pause, new WindowCheck(run, pause, Schedule.none()));
     return new Context(program, run, LiveEffects.readOnly(run),
-        new Executor(program, run, questions, new HealthGates(run), loops, Optional.empty()));
+        new Executor(program, run, questions, new HealthGates(run), loops, Optional::empty));
   }
 
   RepeatPolicy repeatPolicy() {

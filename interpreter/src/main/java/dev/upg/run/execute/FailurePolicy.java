@@ -32,6 +32,11 @@ public interface FailurePolicy {
     return Optional.empty();
   }
 
+  /** Whether it retries without asking. */
+  default boolean retries() {
+    return false;
+  }
+
   /** Waits for the answer, for as long as it takes; somebody who wants the run to stop interrupts it. */
   Decision decide(Matter matter) throws InterruptedException;
 }

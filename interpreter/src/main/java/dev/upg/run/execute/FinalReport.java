@@ -30,10 +30,19 @@ import java.util.stream.Stream;
  * @param waitingFor the {@code confirm} that it stopped at
  * @param options what else leads past the failure
  * @param tolerated the failed nodes that a loop has continued without
+ * @param refusal of a rollback that has failed before its first change
  */
 record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isReal, boolean clusterLost,
-    Optional<String> waitingFor, List<Option> options, List<String> tolerated) {
+    Optional<String> waitingFor, List<Option> options, List<String> tolerated, Optional<RollbackRefusal> refusal) {
+  /** The advice with commands that apply to this run. */
+  String completed(String advice) {
+    return refusal.isPresent() ? refusal.get().reword(advice) : recording.naming(advice);
+  }
+
   ClusterStatus status(Code code) {
+    if (refusal.isPresent()) {
+      return refusal.get().status(ledger.state().status(false), options);
+    }
     var known = bound.nodes().map(Value.NodeRef::name).collect(Collectors.toSet());
     return ledger.state().status(false).onlyTouchedOr(known).with(commands(code));
   }
@@ -80,6 +89,9 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
 
   /** The same as notes of the failure, for files and programs. */
   List<Note> facts(Code code) {
+    if (refusal.isPresent()) {
+      return refusal.get().facts();
+    }
     var nodes = ledger.state().loopNodes(false);
     var scopes = ledger.state().scopes().stream().collect(Collectors.partitioningBy(scope -> scope.failure().isEmpty(),
         Collectors.mapping(scope -> scope.withFailure(OpenScope::text), Collectors.toList())));

@@ -3,10 +3,10 @@ package dev.upg.run.execute;
 import dev.upg.language.diagnostic.Label;
 import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
-
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+
 
 /** Tries a statement again by itself, so many times on each node; then the person decides, or the run stops. */
 public final class Retrying implements FailurePolicy {
@@ -20,6 +20,11 @@ public final class Retrying implements FailurePolicy {
   public Retrying(int most, Optional<FailurePolicy> person) {
     this.most = most;
     this.person = person;
+  }
+
+  @Override
+  public boolean retries() {
+    return true;
   }
 
   @Override

@@ -77,6 +77,7 @@ public final class Run implements Stoppable {
   private Optional<Frame> top = Optional.empty();
   private volatile Optional<FinalHealthCheck> lastCheck = Optional.empty();
   private Optional<RolledBackRun> rolledBack = Optional.empty();
+  private volatile Optional<RollbackRefusal> refusal = Optional.empty();
 
   public Run(Program program, Cluster cluster, Clock clock, EventListener listener, Operator operator,
       Recording recording) {
@@ -105,14 +106,24 @@ public final class Run implements Stoppable {
     this.gates = new HealthGates(run);
     this.permit = new ChangePermit(cluster.permission(), gates);
     var executor = new Executor(program, run, questions, gates, new Loops(run, nodeFailures, pause, window),
-        operator.onFailure());
+        () -> mayBeRefused() ? operator.onFailure().filter(FailurePolicy::retries) : operator.onFailure());
     this.repeats = executor.repeatPolicy();
     this.context = new Context(program, run, new LiveEffects(run, permit::mayChange, gates::target), executor);
   }
 
   /** Makes this run a rollback: at its end, it closes that one. */
-  public void rollsBack(RolledBackRun earlier) {
+  public void rollsBack(RolledBackRun earlier, Optional<RollbackRefusal> beforeChange) {
     rolledBack = Optional.of(earlier);
+    refusal = beforeChange;
+  }
+
+  private boolean mayBeRefused() {
+    return refusal.isPresent() && !permit.wasAsked();
+  }
+
+  /** Once it has ended: whether it is a rollback that has failed before its first change. */
+  public boolean isRefused() {
+    return refusal.isPresent();
   }
 
   /** Runs to the end; failures are told as events. Never throws for what a playbook or a host does. */
@@ -196,6 +207,7 @@ public final class Run implements Stoppable {
 
   /** Restores what the run that was rolled back still has set, under this run's lock and on its screen. */
   private void close(RolledBackRun earlier) {
+    refusal = Optional.empty();
     EventListener work = event -> {
       if (isOfRestoring(event)) {
         reporter.report(now -> event);
@@ -345,7 +357,8 @@ public final class Run implements Stoppable {
   /** The last entry of this process, with secrets masked. */
   public Entry.Ended ended(Outcome outcome) {
     var cause = failure.map(diagnostic -> Cause.of(diagnostic).masked(reporter::hideSecrets));
-    return new Entry.Ended(clock.now(), outcome.name().toLowerCase(Locale.ROOT), cause.map(Cause::title).orElse(""),
+    var state = isRefused() ? Outcome.ABORTED : outcome;
+    return new Entry.Ended(clock.now(), state.name().toLowerCase(Locale.ROOT), cause.map(Cause::title).orElse(""),
         cause, waitingFor, options);
   }
 
@@ -355,6 +368,9 @@ public final class Run implements Stoppable {
   }
 
   private void failed(Diagnostic diagnostic) {
+    if (!mayBeRefused() || waitingFor.isPresent() || diagnostic.code() == Code.INTERRUPTED) {
+      refusal = Optional.empty();
+    }
     failure = Optional.of(forReport(diagnostic));
     var facts = report().facts(diagnostic.code());
     var told = failure.get().withNotes(facts);
@@ -366,13 +382,13 @@ public final class Run implements Stoppable {
     return new Diagnostic(diagnostic.severity(), diagnostic.code(), diagnostic.title(), diagnostic.at(),
         diagnostic.related(),
         diagnostic.notes().stream().filter(note -> !note.name().equals(Scopes.NOT_PUT_BACK))
-            .map(note -> note.name().equals("help") ? new Note(note.name(), recording.naming(note.text())) : note)
+            .map(note -> note.name().equals("help") ? new Note(note.name(), report().completed(note.text())) : note)
             .toList());
   }
 
   private FinalReport report() {
     return new FinalReport(program.bound(), ledger, recording, cluster.practice().isEmpty(), permit.clusterLost(),
-        waitingFor, options, NodeFailures.names(nodeFailures.and(List.of())).toList());
+        waitingFor, options, NodeFailures.names(nodeFailures.and(List.of())).toList(), refusal);
   }
 
   private Outcome end(Outcome outcome, Instant start) {
@@ -390,7 +406,7 @@ public final class Run implements Stoppable {
     } else if (outcome == Outcome.SUCCEEDED) {
       // A server that dies after its own check needn't be noticed by those of the nodes behind it.
       lastCheck.ifPresent(check -> check.reportFailing(gates.heldBefore(clock.now().minus(JUST_NOW))));
-    } else if (failure.isPresent()) {
+    } else if (failure.isPresent() && !isRefused()) {
       lastCheck.ifPresent(check -> check.checkCluster(gates, program.bound()));
     }
     var status = failure.map(Diagnostic::code).map(report()::status);

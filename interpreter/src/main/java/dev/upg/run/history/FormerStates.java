@@ -20,6 +20,7 @@ final class FormerStates {
   private Optional<String> playbook = Optional.empty();
   /** Has each node whose version was reported, also if it had none. */
   private final Map<String, Map<String, String>> parameters = new HashMap<>();
+  private final Map<String, String> reported = new HashMap<>();
   private final Map<String, String> obstacles = new LinkedHashMap<>();
   private boolean isFinalizing;
   /** For a rollback: what the run that it undoes still has set. */
@@ -36,6 +37,7 @@ final class FormerStates {
       case Entry.VersionSeen seen when seen.before().isPresent() || seen.after().isEmpty() -> {
         var former = of(seen.node());
         seen.before().ifPresent(version -> former.putIfAbsent(WayBack.VERSION, version));
+        seen.before().ifPresent(version -> reported.putIfAbsent(seen.node(), version));
       }
       case Moment.RollbackParameter parameter -> of(parameter.node()).put(parameter.name(), parameter.value());
       case Moment.NoRollback obstacle -> obstacles.put(obstacle.node(), obstacle.reason());
@@ -63,7 +65,7 @@ final class FormerStates {
     var obstacle = finalized(attempts).map(what -> "the run " + what)
         .or(() -> obstacles.entrySet().stream().filter(one -> changed.containsKey(one.getKey()))
             .map(Map.Entry::getValue).findFirst());
-    return playbook.filter(any -> !changed.isEmpty()).map(name -> new WayBack(name, changed, obstacle));
+    return playbook.filter(any -> !changed.isEmpty()).map(name -> new WayBack(name, changed, Map.copyOf(reported), obstacle));
   }
 
   /** What the run has done, if it has begun to finalize. A command that failed may have had its effect. */

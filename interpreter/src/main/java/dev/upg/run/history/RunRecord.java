@@ -196,6 +196,30 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     return Optional.ofNullable(opened.facts().get(WayBack.ROLLS_BACK));
   }
 
+  /** For a rollback, the version of its {@code --to}. */
+  public Optional<String> rollbackGoal() {
+    return Optional.ofNullable(opened.facts().get(WayBack.GOAL));
+  }
+
+  /** Whether it is a rollback that was refused or abandoned before its first change. */
+  public boolean isVoidRollback() {
+    return rollsBack().isPresent() && state == State.ABORTED && reached.isEmpty();
+  }
+
+  public boolean isPractice() {
+    return opened.facts().containsKey("practice");
+  }
+
+  /** The version that it has seen on a node since its last change, or else the one that it has finished installing there. */
+  public Optional<String> versionLeftOn(String name) {
+    return allNodes.stream().filter(node -> node.name().equals(name)).findFirst().flatMap(node -> {
+      if (!node.status().changedSince() || node.status().version().isEmpty()) {
+        return node.status().version();
+      }
+      return node.isDone() ? Optional.ofNullable(inputs.getLast().parameters().get(WayBack.VERSION)) : Optional.empty();
+    });
+  }
+
   public boolean hasChangedNodes() {
     return status.nodes().stream()
         .anyMatch(node -> node.state() != ClusterStatus.State.NOT_TOUCHED && !node.unchanged());
@@ -219,7 +243,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
 
   /** A practice cluster is gone after its run, and a read-only playbook is run again instead. */
   public boolean isResumable() {
-    return state.canGoOn() && !opened.facts().containsKey("practice") && !folder.isReadOnly();
+    return state.canGoOn() && !isPractice() && !folder.isReadOnly();
   }
 
   public Optional<String> cluster() {

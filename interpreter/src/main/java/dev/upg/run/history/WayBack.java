@@ -2,6 +2,7 @@ package dev.upg.run.history;
 
 import dev.upg.language.diagnostic.Names;
 import dev.upg.language.source.Lines;
+import dev.upg.language.value.Version;
 import dev.upg.run.event.ClusterStatus.Command;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -20,24 +22,74 @@ import java.util.stream.Stream;
  *
  * @param playbook the one that rolls it back, as it would be typed
  * @param nodes those that the run has changed, each with the parameters that return it. Those that may be down come first
+ * @param reported by node, the version that it reported before the run. Its parameter may be a package's version instead
  * @param obstacle why they can't return
  */
-public record WayBack(String playbook, Map<String, Map<String, String>> nodes, Optional<String> obstacle) {
+public record WayBack(String playbook, Map<String, Map<String, String>> nodes, Map<String, String> reported,
+    Optional<String> obstacle) {
   /** The fact that names the playbook. */
   public static final String PLAYBOOK = "rollback";
   /** The fact of a rollback that names the run which it undoes. */
   public static final String ROLLS_BACK = "rolls-back";
+  /** The fact of a rollback with the version of {@code --to}. */
+  public static final String GOAL = "rolls-back-to";
   /** Begins the facts of a rollback with what that run still had set. */
   public static final String INHERITED = "inherited ";
   /** The parameter that gets a node's former version. */
   public static final String VERSION = "version";
 
-  /** The selected nodes by their parameters, with these replaced. One run returns the nodes of one entry. */
-  private Map<Map<String, String>, List<String>> batches(Predicate<String> isSelected, Map<String, String> given) {
-    var batches = new LinkedHashMap<Map<String, String>, List<String>>();
+  public WayBack only(Collection<String> selected) {
+    var some = new LinkedHashMap<>(nodes);
+    some.keySet().retainAll(Set.copyOf(selected));
+    return new WayBack(playbook, some, reported, obstacle);
+  }
+
+  /** With defaults for the parameters that weren't recorded, and with those that replace the recorded ones. */
+  public WayBack with(Map<String, String> defaults, Map<String, String> given) {
+    var changed = new LinkedHashMap<String, Map<String, String>>();
     nodes.forEach((node, recorded) -> {
-      var parameters = new TreeMap<>(recorded);
+      var parameters = new TreeMap<>(defaults);
+      parameters.putAll(recorded);
       parameters.putAll(given);
+      changed.put(node, parameters);
+    });
+    return new WayBack(playbook, changed, reported, obstacle);
+  }
+
+  /** The version that the node returns to. */
+  public Optional<String> former(String node) {
+    return Optional.ofNullable(reported.get(node)).or(() -> parameter(node));
+  }
+
+  private Optional<String> parameter(String node) {
+    return Optional.ofNullable(nodes.getOrDefault(node, Map.of()).get(VERSION));
+  }
+
+  /** Whether the node returns to this version of its server or its package. If none was recorded, it can be given any. */
+  public boolean leadsTo(String node, String version) {
+    return !differ(former(node), Optional.of(version)) || parameter(node).equals(Optional.of(version));
+  }
+
+  /** Empty if the nodes return to several versions. */
+  public Optional<String> commonVersion() {
+    var versions = nodes.keySet().stream().flatMap(node -> former(node).stream()).distinct().toList();
+    return versions.size() == 1 ? Optional.of(versions.getFirst()) : Optional.empty();
+  }
+
+  public static boolean isSame(String one, String other) {
+    return one.equals(other)
+        || (Version.isValid(one) && Version.isValid(other) && Version.parse(one).equals(Version.parse(other)));
+  }
+
+  /** Whether both versions are known, and not the same. */
+  public static boolean differ(Optional<String> one, Optional<String> other) {
+    return one.isPresent() && other.isPresent() && !isSame(one.get(), other.get());
+  }
+
+  /** The selected nodes by their parameters. One run returns the nodes of one entry. */
+  private Map<Map<String, String>, List<String>> batches(Predicate<String> isSelected) {
+    var batches = new LinkedHashMap<Map<String, String>, List<String>>();
+    nodes.forEach((node, parameters) -> {
       if (isSelected.test(node)) {
         batches.computeIfAbsent(parameters, any -> new ArrayList<>()).add(node);
       }
@@ -46,20 +98,18 @@ public record WayBack(String playbook, Map<String, Map<String, String>> nodes, O
   }
 
   /** The {@link #batches} in the order of their runs. No run has a healthy node while a later one has a node that may be down. */
-  public List<Map.Entry<Map<String, String>, List<String>>> inOrder(Predicate<String> isSelected,
-      Predicate<String> mayBeDown, Map<String, String> given) {
-    var down = batches(isSelected.and(mayBeDown), given);
+  public List<Map.Entry<Map<String, String>, List<String>>> inOrder(Predicate<String> mayBeDown) {
+    var down = batches(mayBeDown);
     if (down.size() > 1) {
-      return Stream.of(down, batches(isSelected.and(mayBeDown.negate()), given))
-          .flatMap(some -> some.entrySet().stream()).toList();
+      return Stream.of(down, batches(mayBeDown.negate())).flatMap(some -> some.entrySet().stream()).toList();
     }
-    return batches(isSelected, given).entrySet().stream()
+    return batches(node -> true).entrySet().stream()
         .sorted(Comparator.comparing(batch -> !down.containsKey(batch.getKey()))).toList();
   }
 
   /** Such as {@code kv-1, kv-2 to 3.4.23}. */
   public String text() {
-    return text(batches(node -> true, Map.of()).entrySet());
+    return text(batches(node -> true).entrySet());
   }
 
   public static String text(Collection<Map.Entry<Map<String, String>, List<String>>> batches) {

@@ -255,7 +255,11 @@ public final class ClusterLock implements AutoCloseable {
 
   /** Ends with the lock left where it is: it tells the others of a run that ended half-way. */
   public void leave(String leftBehind) {
-    end(file -> file.hold(me.get().stoppedWith(leftBehind)));
+    leave(leftBehind, RollbackOffer.NONE);
+  }
+
+  public void leave(String leftBehind, RollbackOffer rollback) {
+    end(file -> file.hold(me.get().stoppedWith(leftBehind).with(rollback)));
   }
 
   /**

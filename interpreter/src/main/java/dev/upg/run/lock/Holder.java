@@ -22,16 +22,20 @@ import java.util.stream.Collectors;
  * @param entries how many journal entries such a run has made durable
  */
 public record Holder(String run, String user, String host, long pid, String since, String doing, String folder,
-    boolean stopped, String now, long fence, long entries) {
+    boolean stopped, String now, long fence, long entries, RollbackOffer rollback) {
   private static final Pattern FENCED = Pattern.compile("(.+)@(\\d{1,18})");
 
   public Holder(String run, String user, String host, long pid, String since, String doing, String folder,
       boolean stopped, String now) {
-    this(run, user, host, pid, since, doing, folder, stopped, now, 0, 0);
+    this(run, user, host, pid, since, doing, folder, stopped, now, 0, 0, RollbackOffer.NONE);
   }
 
   public Holder fenced(long number, long durableEntries) {
-    return new Holder(run, user, host, pid, since, doing, folder, stopped, now, number, durableEntries);
+    return new Holder(run, user, host, pid, since, doing, folder, stopped, now, number, durableEntries, rollback);
+  }
+
+  public Holder with(RollbackOffer offer) {
+    return new Holder(run, user, host, pid, since, doing, folder, stopped, now, fence, entries, offer);
   }
 
   /** If so, {@code folder} is the store's URL. */
@@ -60,12 +64,12 @@ public record Holder(String run, String user, String host, long pid, String sinc
 
   /** The same, at something else. */
   public Holder at(String something) {
-    return new Holder(run, user, host, pid, since, doing, folder, stopped, something, fence, entries);
+    return new Holder(run, user, host, pid, since, doing, folder, stopped, something, fence, entries, rollback);
   }
 
   /** The same run, ended half-way. */
   public Holder stoppedWith(String leftBehind) {
-    return new Holder(run, user, host, pid, since, doing, folder, true, leftBehind, fence, entries);
+    return new Holder(run, user, host, pid, since, doing, folder, true, leftBehind, fence, entries, rollback);
   }
 
   /** One {@code name=value} a line. */
@@ -74,6 +78,9 @@ public record Holder(String run, String user, String host, long pid, String sinc
         "since=" + since, "doing=" + doing, "folder=" + folder, "stopped=" + stopped, "now=" + now));
     if (isInStore()) {
       lines.add("entries=" + entries);
+    }
+    if (!rollback.equals(RollbackOffer.NONE)) {
+      lines.addAll(List.of("returns=" + rollback.returns(), "manual=" + rollback.manual()));
     }
     return lines.stream().map(line -> line.replaceAll("\\R", " ") + "\n").collect(Collectors.joining());
   }
@@ -93,7 +100,8 @@ public record Holder(String run, String user, String host, long pid, String sinc
         fields.getOrDefault("host", "?"), number(fields.getOrDefault("pid", "")), fields.getOrDefault("since", "?"),
         fields.getOrDefault("doing", "?"), fields.getOrDefault("folder", "?"),
         Boolean.parseBoolean(fields.getOrDefault("stopped", "")), fields.getOrDefault("now", ""),
-        fenced.matches() ? number(fenced.group(2)) : 0, number(fields.getOrDefault("entries", "")));
+        fenced.matches() ? number(fenced.group(2)) : 0, number(fields.getOrDefault("entries", "")),
+        new RollbackOffer(fields.getOrDefault("returns", ""), fields.getOrDefault("manual", "")));
   }
 
   /** 0 for a file that somebody wrote by hand. */

@@ -49,7 +49,7 @@ record ClusterHold(Optional<ClusterLock> lock, BorrowedLock borrowed, LockNodes 
     lock.filter(held -> !borrowed.giveBack(held)).ifPresent(held -> {
       if ((record.isHalfDone() || fencing.flatMap(StoreFencing::missingEntries).isPresent())
           && !nodes.keepsOneOf(changedByOthers)) {
-        held.leave(RunStatus.leftOnNodes(record));
+        held.leave(RunStatus.leftOnNodes(record), RollbackOffers.of(record));
       } else {
         held.close();
       }
@@ -64,7 +64,7 @@ record ClusterHold(Optional<ClusterLock> lock, BorrowedLock borrowed, LockNodes 
     boolean isStored = fencing.map(StoreFencing::finish).orElse(true);
     lock.filter(held -> !borrowed.giveBack(held)).ifPresent(held -> {
       if (record.isHalfDone() || (record.state().canGoOn() && !record.inherited().isEmpty())) {
-        held.leave(RunStatus.leftOnNodes(record));
+        held.leave(RunStatus.leftOnNodes(record), RollbackOffers.of(record));
       } else if (!isStored) {
         held.leave("the end of its journal is not in the store yet");
       } else {

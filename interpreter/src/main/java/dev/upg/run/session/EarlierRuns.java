@@ -49,7 +49,7 @@ public record EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
     return Optional.of(read(run)).filter(found -> found.record().filter(one -> one.processes().isEmpty()).isEmpty());
   }
 
-  /** The run of this name, or with a name that begins so; without a name the latest one, and a read-only one only if there is no other. */
+  /** The run of this name, or with a name that begins so; without a name the latest one that isn't a void rollback, and a read-only one only if there is no other. */
   public Found find(Optional<String> name) throws Unavailable, StoreException {
     if (name.filter(String::isBlank).isPresent()) {
       throw new Unavailable("The run name is empty: pass a name, or omit it to use the latest run");
@@ -62,7 +62,8 @@ public record EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
     while (rest.hasNext() && runs.size() < (name.isPresent() ? 2 : 1)) {
       var run = rest.next();
       reading.accept(run);
-      listed(run).ifPresent(runs::add);
+      listed(run).filter(found -> name.isPresent() || found.record().filter(RunRecord::isVoidRollback).isEmpty())
+          .ifPresent(runs::add);
     }
     if (runs.size() != 1) {
       throw new Unavailable(runs.isEmpty()
@@ -111,6 +112,14 @@ public record EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
     }
   }
 
+  /** A colleague may not know where the run started. */
+  private void requireHere(Optional<String> name) throws Unavailable, StoreException {
+    if (!store.isShared() && name.isEmpty() && list("").isEmpty()) {
+      throw new Unavailable("No runs found in the current directory.\n"
+          + "upg: If the run started elsewhere, add `-i INVENTORY`: its lock on the nodes says where, and what to type.");
+    }
+  }
+
   /**
    * The run to roll back: by default the latest that has changed a node. A rollback stands for the run that it undoes.
    *
@@ -118,14 +127,16 @@ public record EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
    */
   public Continuation toRollBack(Optional<String> name, boolean acceptChanges) throws IOException, Unavailable {
     requireOneCluster(name);
+    requireHere(name);
     var found = find(name.isPresent() ? name : lastChange());
     var run = found.folder().name();
     var record = found.record()
-        .orElseThrow(() -> new Unavailable("Run " + run + " can't be rolled back: " + found.damage()));
+        .orElseThrow(() -> new Unavailable("Run " + run + " can't be rolled back: " + found.damage()
+            + "\nupg: `upg show " + run + store.option() + "` has what can be read. Then run its rollback playbook with `upg run`."));
     if (record.state() == RunRecord.State.RUNNING) {
       throw found.folder().held();
     }
-    if (record.opened().facts().containsKey("practice")) {
+    if (record.isPractice()) {
       throw new Unavailable("Run " + run + " can't be rolled back: its practice cluster no longer exists; "
           + "start a new run with `--on-failure rollback`");
     }
@@ -142,7 +153,7 @@ public record EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
   /** A run that can't be read, or whose end is unknown, may have changed a node too. */
   private Optional<String> lastChange() throws IOException {
     for (var run : store.list("")) {
-      if (!run.isReadOnly() && read(run).record().map(record -> !record.opened().facts().containsKey("practice")
+      if (!run.isReadOnly() && read(run).record().map(record -> !record.isPractice()
           && (record.hasChangedNodes() || record.isEndUnknown() || record.state() == RunRecord.State.RUNNING))
           .orElse(true)) {
         return Optional.of(run.name());
@@ -160,6 +171,7 @@ public record EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
   public Continuation continuation(Optional<String> name, boolean aborting, boolean acceptChanges, boolean rerun)
       throws IOException, Unavailable {
     requireOneCluster(name);
+    requireHere(name);
     var found = find(name);
     var run = found.folder().name();
     var refusal = "Run " + run + " can't be " + (aborting ? "aborted" : "resumed") + ": ";
@@ -173,7 +185,7 @@ public record EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
       case ABORTED -> throw new Unavailable(refusal + "it was aborted");
       case RUNNING -> throw found.folder().held();
       case FAILED, STOPPED, DIED -> {
-        if (record.opened().facts().containsKey("practice")) {
+        if (record.isPractice()) {
           throw new Unavailable(refusal + "its practice cluster no longer exists; start a new run");
         }
         yield Continuation.of(found.reading().orElseThrow(), aborting, acceptChanges, rerun);

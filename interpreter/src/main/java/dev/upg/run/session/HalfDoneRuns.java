@@ -31,7 +31,7 @@ record HalfDoneRuns(RunRequest request) {
       EarlierRuns.listed(run).flatMap(EarlierRuns.Found::record).ifPresent(records::add);
     }
     return records.stream()
-        .filter(record -> record.isHalfDone() && !record.opened().facts().containsKey("practice")
+        .filter(record -> record.isHalfDone() && !record.isPractice()
             && !TakenOver.isSaid(record.folder()));
   }
 

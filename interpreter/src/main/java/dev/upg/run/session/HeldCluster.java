@@ -33,7 +33,7 @@ final class HeldCluster {
   private HeldCluster() {}
 
   static Diagnostic told(LockFailure.Held held, RunStore store) {
-    return told(held.holder(), LockHolderState.of(held, store), LeftoverSettings.of(held, store),
+    return told(LeftoverSettings.current(held, store), LockHolderState.of(held, store),
         "on `" + held.node() + "`", held.idle());
   }
 
@@ -57,11 +57,10 @@ final class HeldCluster {
         record.state() == RunRecord.State.DIED && !record.isEndUnknown()
             ? LockHolderState.DIED
             : LockHolderState.STOPPED,
-        holder.now(),
         holder.isInStore() ? "in the store" : "in this directory's runs", Duration.between(record.last(), now));
   }
 
-  private static Diagnostic told(Holder holder, LockHolderState state, String now, String seen, Duration idle) {
+  private static Diagnostic told(Holder holder, LockHolderState state, String seen, Duration idle) {
     var told = Diagnostic.error(Code.CLUSTER_HELD, switch (state) {
       case WORKING -> "Another run is working on this cluster";
       case STOPPED -> "An unfinished run holds the cluster lock";
@@ -70,6 +69,10 @@ final class HeldCluster {
     }).with(new Note("run", holder.run() + ", " + holder.doing()))
         .with(new Note("who", holder.user() + "@" + holder.host() + ", process " + holder.pid()))
         .with(new Note("since", time(holder.since())));
+    var now = holder.now();
+    if (state == LockHolderState.SILENT) {
+      now = now.isEmpty() ? "unknown; any node may be down" : now + ". Those nodes, or later ones, may be down";
+    }
     told = now.isEmpty() ? told : told.with(new Note(state == LockHolderState.WORKING ? "now" : "left", now));
     told = told.with(new Note("seen", seen + ", last update " + TimeText.whole(idle) + " ago"));
     return told.help(switch (state) {
@@ -81,7 +84,7 @@ final class HeldCluster {
         (state == LockHolderState.SILENT ? "Ask " + holder.user() + " whether it is still running.\n" : "") + "In "
             + LeftoverSettings.place(holder) + ", run `upg resume " + LeftoverSettings.selector(holder)
             + "` to continue it\nor `upg abort " + LeftoverSettings.selector(holder)
-            + "` to restore its settings.\nTo start over anyway, use `--take-over " + holder.run() + "`.";
+            + "` to restore its settings." + RollbackOffers.advice(holder) + "\nTo start over anyway, use `--take-over " + holder.run() + "`.";
     });
   }
 

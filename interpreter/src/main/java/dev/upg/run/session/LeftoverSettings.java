@@ -18,7 +18,7 @@ final class LeftoverSettings {
   static Optional<String> told(LockFailure.Held held, RunStore store) {
     return told(held.holder(),
         LockHolderState.of(held, store) == LockHolderState.WORKING ? "is currently at" : "left behind",
-        of(held, store));
+        current(held, store).now());
   }
 
   /** The same with a run of this folder, whose lock may be gone. */
@@ -34,13 +34,17 @@ final class LeftoverSettings {
   }
 
   /** What the lock says is up to one renewal old; the journal, where it is at hand, says it as it is. */
-  static String of(LockFailure.Held held, RunStore store) {
+  static Holder current(LockFailure.Held held, RunStore store) {
     var folder = LockHolderState.here(held.holder(), store)
         .filter(run -> LockHolderState.of(held, store) != LockHolderState.WORKING);
     try {
-      return folder.isPresent() ? RunStatus.leftBehind(RunRecord.of(folder.get())) : held.holder().now();
+      if (folder.isEmpty()) {
+        return held.holder();
+      }
+      var record = RunRecord.of(folder.get());
+      return held.holder().at(RunStatus.leftBehind(record)).with(RollbackOffers.of(record));
     } catch (IOException e) {
-      return held.holder().now();
+      return held.holder();
     }
   }
 
@@ -50,7 +54,7 @@ final class LeftoverSettings {
     var folder = record.folder().location();
     return new Holder(record.folder().name(), process.user(), process.host(), process.pid(), process.at().toString(),
         record.opened().facts().getOrDefault("title", "?"), folder, true, RunStatus.leftBehind(record))
-        .fenced(record.folder().storeOption().isEmpty() ? 0 : record.processes().size(), 0);
+        .fenced(record.folder().storeOption().isEmpty() ? 0 : record.processes().size(), 0).with(RollbackOffers.of(record));
   }
 
   /** Where its operator is to type. */

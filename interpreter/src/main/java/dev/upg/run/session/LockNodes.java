@@ -1,5 +1,6 @@
 package dev.upg.run.session;
 
+import dev.upg.inventory.Inventory;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.lock.ClusterLock;
@@ -10,6 +11,7 @@ import dev.upg.transport.host.Connector;
 import dev.upg.transport.host.HostAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -64,13 +66,27 @@ final class LockNodes {
 
   /** A run in a store records the name, because the process that resumes it may have the inventory at another path. */
   static String localLock(RunRequest request) {
-    var sum = new CRC32C();
-    request.store().cluster().map(Stream::of)
-        .orElseGet(() -> request.inventories().stream().map(file -> request.absolute(file).toString()))
-        .forEach(name -> sum.update(name.getBytes(StandardCharsets.UTF_8)));
+    var names = request.store().cluster().map(Stream::of)
+        .orElseGet(() -> request.inventories().stream().map(file -> request.absolute(file).toString()));
     return request.continuation().or(() -> request.rollsBack().map(RolledBack::run))
-        .map(run -> run.contents().opened().facts().get(LOCAL_LOCK))
-        .orElse("inventory-%08x".formatted(sum.getValue()));
+        .map(run -> run.contents().opened().facts().get(LOCAL_LOCK)).orElseGet(() -> localLock(names));
+  }
+
+  private static String localLock(Stream<String> names) {
+    var sum = new CRC32C();
+    names.forEach(name -> sum.update(name.getBytes(StandardCharsets.UTF_8)));
+    return "inventory-%08x".formatted(sum.getValue());
+  }
+
+  /** Where a run of any playbook with this inventory has its lock. On this machine, the inventory's absolute paths name the file. */
+  static List<LockNode> ofInventory(Inventory inventory, List<Path> files, Optional<String> folder, Connector connector) {
+    var local = localLock(files.stream().map(Path::toString));
+    var first = new LinkedHashMap<String, HostAddress>();
+    inventory.groups().values().stream().flatMap(group -> group.stream().limit(NODES_OF_A_GROUP))
+        .filter(node -> node.unusable().isEmpty()).forEach(node -> first.put(node.name(), node.address()));
+    return first.entrySet().stream().map(node -> node.getValue().local()
+        ? new LockNode(node.getKey(), local, connector.host(node.getValue()), folder)
+        : new LockNode(node.getKey(), MACHINE, connector.host(node.getValue()), Optional.empty())).toList();
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.run.bind.Acceptances;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.clock.Clock;
+import dev.upg.run.execute.RollbackRefusal;
 import dev.upg.run.execute.RolledBackRun;
 import dev.upg.run.execute.Run;
 import dev.upg.run.history.RunRecord;
@@ -20,6 +21,7 @@ import dev.upg.run.store.StoreJournal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,8 +37,12 @@ import java.util.stream.Collectors;
  * @param bound its own playbook, which restores its settings
  * @param playbook where that lies
  * @param options those that it is bound with, as {@link RunRequest#facts}
+ * @param reverted see {@link LaterRuns#reverted}
+ * @param goal the version of {@code --to}
+ * @param refusal empty if a rollback that fails before its first change is to be resumed
  */
-public record RolledBack(Continuation run, Bound bound, Path playbook, Map<String, String> options) {
+public record RolledBack(Continuation run, Bound bound, Path playbook, Map<String, String> options,
+    Map<String, Set<String>> reverted, Optional<String> goal, Optional<RollbackRefusal> refusal) {
   /** In the run's folder: a line for each node that a rollback has returned, with that rollback's name before it. */
   private static final String FILE = "rolled-back";
   /** It holds the new release, whatever the playbook. */
@@ -44,7 +50,7 @@ public record RolledBack(Continuation run, Bound bound, Path playbook, Map<Strin
 
   /** With the options of the run's latest process. */
   public RolledBack(Continuation run, Bound bound, Path playbook) {
-    this(run, bound, playbook, run.record().inputs().getLast().facts());
+    this(run, bound, playbook, run.record().inputs().getLast().facts(), Map.of(), Optional.empty(), Optional.empty());
   }
 
   /** Those of a run's parameters that its rollback gets, unless they are replaced. */
@@ -74,6 +80,13 @@ public record RolledBack(Continuation run, Bound bound, Path playbook, Map<Strin
     return nodes;
   }
 
+  /** The nodes that a run has changed, and that no rollback has returned. */
+  public static List<String> left(RunRecord run) throws IOException {
+    var returned = returned(run.folder());
+    return run.wayBack().stream().flatMap(way -> way.nodes().keySet().stream())
+        .filter(node -> !returned.containsKey(node)).toList();
+  }
+
   String name() {
     return run.folder().name();
   }
@@ -83,6 +96,7 @@ public record RolledBack(Continuation run, Bound bound, Path playbook, Map<Strin
     var facts = new LinkedHashMap<String, String>();
     run.record().secrets().forEach(secret -> facts.put(RunRecord.SECRET + secret, "given"));
     facts.put(WayBack.ROLLS_BACK, name());
+    goal.ifPresent(version -> facts.put(WayBack.GOAL, version));
     var settings = run.record().scopes();
     for (int i = 0; i < settings.size(); i++) {
       facts.put(WayBack.INHERITED + i, settings.get(i).brief() + ", from run " + name());
@@ -90,9 +104,10 @@ public record RolledBack(Continuation run, Bound bound, Path playbook, Map<Strin
     return facts;
   }
 
-  /** Whether the run is one of its rollbacks, as far as its journal is at hand. */
-  boolean isRolledBackBy(Holder other, RunStore store) {
-    return name().equals(LockHolderState.facts(other, store).get(WayBack.ROLLS_BACK));
+  /** Whether the other run's change of the node needs no review: it is {@link #reverted}, or part of a rollback of this run. */
+  boolean expects(Holder other, String node, RunStore store) {
+    return reverted.getOrDefault(node, Set.of()).contains(other.run())
+        || name().equals(LockHolderState.facts(other, store).get(WayBack.ROLLS_BACK));
   }
 
   /** See {@link RolledBackRun#close}. */

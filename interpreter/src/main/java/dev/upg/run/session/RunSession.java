@@ -13,11 +13,13 @@ import dev.upg.run.execute.Run;
 import dev.upg.run.execute.Schedule;
 import dev.upg.run.history.OpenScope;
 import dev.upg.run.history.RunRecord;
+import dev.upg.run.history.WayBack;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.HeldJournal;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.RunKey;
 import dev.upg.run.journal.StoreException;
+import dev.upg.run.lock.RollbackOffer;
 import dev.upg.run.plan.Planning;
 import dev.upg.run.store.StoreJournal;
 import dev.upg.run.worstcase.WorstCase;
@@ -155,7 +157,8 @@ public final class RunSession {
     }
     continuation.ifPresent(any -> front.progress("Connecting to the nodes…"));
     var status = new RunStatus();
-    var me = ClusterHold.holder(bound.program().title(), journal, clock.now());
+    var me = ClusterHold.holder(bound.program().title(), journal, clock.now())
+        .with(request.facts().containsKey(WayBack.PLAYBOOK) ? RollbackOffer.UNKNOWN : RollbackOffer.NONE);
     var nodes = new LockNodes(request, connector);
     var fencing = journal.file() instanceof StoreJournal stored
         ? Optional.of(new StoreFencing(stored, journal.folder(), nodes.targets(), front))
@@ -256,7 +259,7 @@ public final class RunSession {
         }, observer.operator(), journal.recording(), schedule(journal.recording().history().all(Entry.class).toList()));
     key.ifPresent(run::unlock);
     request.rollsBack().ifPresent(undone -> run.rollsBack(abort -> undone.close(abort, clock, ambiguous,
-        new LockNodes(request, undone.bound(), Optional.of(undone.run()), cluster.connector()))));
+        new LockNodes(request, undone.bound(), Optional.of(undone.run()), cluster.connector())), undone.refusal()));
     if (!front.attach(run)) {
       return RunResult.STOPPED;
     }
@@ -279,7 +282,7 @@ public final class RunSession {
     return switch (outcome) {
       case SUCCEEDED -> RunResult.SUCCEEDED;
       case ABORTED -> run.hasAbandonedSettings() ? RunResult.PARTLY_RESTORED : RunResult.ABORTED;
-      case FAILED -> RunResult.FAILED;
+      case FAILED -> run.isRefused() ? RunResult.REFUSED : RunResult.FAILED;
       case STOPPED -> RunResult.STOPPED;
     };
   }
@@ -350,7 +353,7 @@ public final class RunSession {
         undone.isPresent() || record.processes().isEmpty() ? record.opened().at() : record.processes().getLast().at(),
         clock);
     undone.ifPresent(
-        earlier -> later.values().removeIf(change -> earlier.isRolledBackBy(change.holder(), request.store())));
+        earlier -> later.entrySet().removeIf(change -> earlier.expects(change.getValue().holder(), change.getKey(), request.store())));
     try {
       requireApproval("Other runs changed this cluster after run " + record.folder().name() + " started",
           LaterChanges.told(later, request.store()),

@@ -1,6 +1,7 @@
 package dev.upg.run.session;
 
 import dev.upg.language.diagnostic.Names;
+import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.history.NodeState;
@@ -11,7 +12,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** What a run is at, in one line for those who are kept out by it. Thread-safe. */
 final class RunStatus implements EventListener {
@@ -55,13 +58,18 @@ final class RunStatus implements EventListener {
 
   private static String left(RunRecord record, List<String> scopes, Function<Entry.Intent, String> shown) {
     var parts = new ArrayList<String>();
-    var half = record.unfinished().stream().map(NodeState::name).toList();
+    var half = record.unfinished().stream().filter(node -> node.status().state() != ClusterStatus.State.MAY_BE_DOWN)
+        .map(NodeState::name).toList();
     if (!half.isEmpty()) {
       parts.add("unfinished: " + Names.of(half));
     }
     if (!scopes.isEmpty()) {
       parts.add("still set: " + Names.of(scopes));
     }
+    record.status().nodes().stream().filter(node -> node.state() == ClusterStatus.State.MAY_BE_DOWN)
+        .collect(Collectors.groupingBy(ClusterStatus.Node::label, TreeMap::new,
+            Collectors.mapping(ClusterStatus.Node::name, Collectors.toList())))
+        .descendingMap().forEach((label, nodes) -> parts.addFirst(label + ": " + Names.of(nodes)));
     record.cut().forEach(intent -> parts.add("result unknown: " + intent.node().map(node -> node
         + ": ").orElse("")
         + shown.apply(intent)));

@@ -6,14 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Seed;
 import dev.upg.Thorough;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +15,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
 
 /**
  * The scripts of {@code package.place} and {@code package.replace}, ended before their commands: whatever was done by then, the next
@@ -234,7 +234,7 @@ class PackageCutTest {
     try (var files = Files.list(home.resolve(".packages"))) {
       var names = files.map(file -> file.getFileName().toString()).filter(name -> !name.startsWith("old-")).sorted()
           .toList();
-      var known = List.of(shape.name() + ".tar.gz", "current", "installed", "previous", "replaced", "gone").stream()
+      var known = List.of(shape.name() + ".tar.gz", "current", "history", "installed", "previous", "replaced", "gone").stream()
           .sorted().toList();
       assertTrue(known.containsAll(names), () -> "killed before step " + at + ": " + names);
     }

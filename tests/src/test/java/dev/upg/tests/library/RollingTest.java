@@ -202,6 +202,17 @@ class RollingTest extends ToyServers {
   }
 
   @Test
+  void rollbacksFindTheKeptFilesOfEachEarlierUpgrade() throws IOException {
+    var session = new Session(folder);
+    for (var version : List.of("1.0.1", "1.0.2")) {
+      assertEnds(install(version), 0);
+    }
+    assertEnds(session.run("rollback", "--yes"), 0, "running now  a, b, c: 1.0.1");
+    assertEnds(install("1.0.3"), 0);
+    assertEnds(session.run("rollback", "--yes", "--to", "1.0"), 0, "running now  a, b, c: 1.0\n");
+  }
+
+  @Test
   void aRollbackRunsTheInstallCommandUnlessThatNamesTheNewVersion() throws IOException {
     Files.createFile(folder.resolve("c/broken-2.0"));
     assertEnds(upgrade(INSTALL, "--on-failure", "rollback"), FAILED, "running now  a, b, c: 1.0", "was rolled back");

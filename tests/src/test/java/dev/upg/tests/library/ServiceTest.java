@@ -268,6 +268,26 @@ class ServiceTest {
     assertEquals(List.of(), run(statements.formatted("1", "1")));
   }
 
+  /** Kept by 0.3.0, which wrote no history, and rolled back once since. */
+  @Test
+  void aRollbackSearchesTheKeptFilesOnlyIfItCanReadTheirVersions() throws IOException {
+    for (var version : List.of("1", "2", "3")) {
+      Files.writeString(Files.createDirectories(home.resolve(".packages/old-" + version)).resolve("version"), version);
+    }
+    Files.writeString(home.resolve("version"), "2");
+    Files.writeString(home.resolve(".packages/current"), "again old-2\n");
+    var statements = """
+        let release = service.rollback([server], "1").with(undoes: "abc")
+        say server.check_rollback(release, version("2"), folder -> (probe host[0] in folder "cat version").stdout.version(), searches: %s)
+          .map(found -> found.code)
+        server.install(release)
+        """;
+    assertEquals(List.of("[other-files]"), run(statements.formatted(false)));
+    assertEquals("2", Files.readString(home.resolve("version")));
+    assertEquals(List.of("[]"), run(statements.formatted(true)));
+    assertEquals("1", Files.readString(home.resolve("version")));
+  }
+
   @Test
   void filesThatWereRestoredByHandNeedOnlyARestart() throws IOException {
     sleep(home, "600");

@@ -1,0 +1,47 @@
+package dev.upg.cli.running;
+
+import dev.upg.language.diagnostic.Cells;
+import dev.upg.language.diagnostic.Names;
+import dev.upg.run.event.ClusterStatus;
+import dev.upg.run.history.OpenScope;
+import dev.upg.run.session.VersionHistory.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * What a rollback will do, from the journals alone.
+ *
+ * @param steps in their order
+ * @param down the nodes that may be down, as the runs have left them
+ */
+record RollbackOutline(RollbackRequest request, List<Step> steps, List<ClusterStatus.Node> down) {
+  private static final int TITLE = 13;
+
+  String text(String title) {
+    var lines = new ArrayList<>(List.of(title + ", planned from the record (`-v` plans each step)"));
+    var byProof = down.stream().collect(Collectors.partitioningBy(
+        node -> node.detail().equals(Optional.of(ClusterStatus.Detail.DOWN)),
+        Collectors.mapping(ClusterStatus.Node::name, Collectors.toList())));
+    addRow("already down", byProof.getOrDefault(true, List.of()), lines);
+    addRow("may be down", byProof.getOrDefault(false, List.of()), lines);
+    for (var step : steps) {
+      addRow("returns", List.of(request.way(step).text() + ", undoing run " + step.name()), lines);
+      addRow("restores", step.run().scopes().stream().map(OpenScope::brief).toList(), lines);
+    }
+    return String.join("\n", lines) + "\n\n";
+  }
+
+  String question() {
+    var open = steps.stream().filter(step -> step.run().state().canGoOn()).map(Step::name).toList();
+    return "Return " + steps.stream().map(step -> request.way(step).text()).collect(Collectors.joining(", then "))
+        + (open.isEmpty() ? "" : ", and end run " + Names.of(open)) + "?";
+  }
+
+  private static void addRow(String title, List<String> items, List<String> lines) {
+    if (!items.isEmpty()) {
+      lines.add(Cells.pad(title, TITLE) + Cells.oneLine(Names.of(items)));
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package dev.upg.cli.running;
+
+import dev.upg.cli.options.RunPolicy;
+import dev.upg.language.check.CheckedProgram;
+import dev.upg.run.bind.Acceptances;
+import dev.upg.run.history.RunRecord;
+import dev.upg.run.history.WayBack;
+import dev.upg.run.session.VersionHistory;
+import dev.upg.transport.host.ShellQuote;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * What the operator has asked a rollback for.
+ *
+ * @param settings replace the recorded parameters
+ * @param limit as for {@code --limit}
+ * @param goal the version of {@code --to}
+ * @param isConfirmed is set by the operator's yes, which covers all the runs that the command takes
+ */
+public record RollbackRequest(Map<String, String> settings, List<String> limit, Optional<String> goal, RunPolicy policy,
+    AtomicBoolean isConfirmed) {
+  /** The command that asks for the same again, without secrets. */
+  String command(RunRecord run, CheckedProgram rollback) {
+    var words = new ArrayList<>(List.of(run.command("rollback")));
+    goal.ifPresent(version -> words.add("--to " + ShellQuote.word(version)));
+    if (!limit.isEmpty()) {
+      words.add("--limit " + ShellQuote.word(String.join(",", limit)));
+    }
+    settings.forEach((name, text) -> {
+      if (name.startsWith(Acceptances.PREFIX)) {
+        words.add("--accept " + ShellQuote.word(name.substring(Acceptances.PREFIX.length()) + "=" + text));
+      } else if (!Preparation.isSecret(rollback, name)) {
+        words.add("--set " + name + "=" + ShellQuote.word(text));
+      }
+    });
+    if (policy.yes()) {
+      words.add("--yes");
+    }
+    return String.join(" ", words);
+  }
+
+  boolean setsParameters() {
+    return settings.keySet().stream().anyMatch(name -> !name.startsWith(Acceptances.PREFIX));
+  }
+
+  /** The way back of a step, with the operator's parameters. A node whose former version is unknown gets the goal. */
+  WayBack way(VersionHistory.Step step) {
+    return step.way().with(goal.map(version -> Map.of(WayBack.VERSION, version)).orElse(Map.of()), settings);
+  }
+}

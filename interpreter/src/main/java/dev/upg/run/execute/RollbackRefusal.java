@@ -1,0 +1,31 @@
+package dev.upg.run.execute;
+
+import dev.upg.language.diagnostic.Note;
+import dev.upg.run.event.ClusterStatus;
+import dev.upg.run.event.ClusterStatus.Command;
+import dev.upg.run.event.ClusterStatus.Option;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+
+/**
+ * How a rollback ends that fails before its first change. It leaves nothing to resume, so {@code upg resume} still means the run that it was to undo.
+ *
+ * @param again the command that tries again
+ * @param down the nodes that that run may have left down
+ */
+public record RollbackRefusal(String again, List<ClusterStatus.Node> down) {
+  ClusterStatus status(ClusterStatus own, List<Option> options) {
+    var commands = new Command("rollback", again, "after fixing the cause, or with `--set NAME=VALUE`").with(options);
+    return new ClusterStatus(down, own.settings(), Optional.empty(), commands, own.briefSettings());
+  }
+
+  List<Note> facts() {
+    return List.of(new Note("next", "Fix the cause, then run `" + again + "`."));
+  }
+
+  /** Advice is worded for a run that can be resumed. */
+  String reword(String advice) {
+    return advice.replaceAll("`upg resume(?=`| --)", Matcher.quoteReplacement("`" + again));
+  }
+}
