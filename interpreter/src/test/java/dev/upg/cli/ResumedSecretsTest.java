@@ -98,7 +98,7 @@ final class ResumedSecretsTest extends CommandsInFolder {
   @Test
   void aResumeSaysWhatItPrepares() throws IOException {
     fail(TOKEN, "token: open-sesame\n");
-    assertEquals("Reading run " + latest().name() + "…\nConnecting to the nodes…\n",
+    assertEquals("Connecting to the nodes…\n",
         new Session(folder).withProgress().run("resume").err());
     assertEquals("", new Session(folder).withProgress().run("resume", "--format", "json").err());
   }

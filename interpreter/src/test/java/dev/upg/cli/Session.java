@@ -2,6 +2,7 @@ package dev.upg.cli;
 
 import dev.upg.cli.options.RunOptions;
 import dev.upg.cli.running.Parts;
+import dev.upg.cli.terminal.ActivityLine;
 import dev.upg.cli.terminal.Environment;
 import dev.upg.cli.terminal.TerminalSize;
 import dev.upg.run.clock.Clock;
@@ -143,13 +144,13 @@ public final class Session {
     return new Result(code, out.toString(),
         keepsProgress
             ? err.toString()
-            : err.toString().replaceAll("(?m)^(Reading run \\S+|Connecting to the nodes)…\n", ""));
+            : err.toString().replaceAll("(?m)^Connecting to the nodes…\n", ""));
   }
 
   Environment environment(PrintWriter out, PrintWriter err) {
     return new Environment(out, err, folder, name -> Optional.ofNullable(variables.get(name)), isTerminal, isTerminal,
         true,
         new TerminalSize(() -> TerminalSize.USUAL), answers.map(left -> () -> left.hasNext() ? left.next() : null),
-        new ByteArrayInputStream(input));
+        new ByteArrayInputStream(input), ActivityLine.none());
   }
 }

@@ -161,7 +161,7 @@ final class ShownRunsTest extends CommandsInFolder {
       return answers.removeFirst();
     };
     Main.execute(new Environment(plain.out(), plain.err(), folder, plain.variable(), false, false, true, plain.size(),
-        Optional.of(asked), plain.in()), "run", "a.upg", "-i", "hosts.ini");
+        Optional.of(asked), plain.in(), plain.activity()), "run", "a.upg", "-i", "hosts.ini");
     show("show");
     compare(EXPECTED.resolve("show-question.txt"));
   }

@@ -10,9 +10,11 @@ import dev.upg.cli.options.RunOptions.Format;
 import dev.upg.cli.options.StoreOptions;
 import dev.upg.cli.options.StoredOptions;
 import dev.upg.cli.running.CommandLineRun;
+import dev.upg.cli.running.InputCache;
 import dev.upg.cli.running.LockSearch;
 import dev.upg.cli.running.Rollback;
 import dev.upg.cli.terminal.Exit;
+import dev.upg.language.diagnostic.Cells;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.Continuation;
@@ -70,6 +72,8 @@ abstract class ContinueCommand extends Subcommand {
   @Mixin
   private StoreOptions stores;
 
+  private final InputCache inputs = new InputCache();
+
   Map<String, String> window() {
     return Map.of();
   }
@@ -97,19 +101,56 @@ abstract class ContinueCommand extends Subcommand {
     if (!inventories.isEmpty() && !store.isShared()) {
       return new LockSearch(environment, inventories, nodes.access(sshConfig)).report(store, policy.policy(environment).colour());
     }
-    var runs = new EarlierRuns(store, found -> {
-      if (policy.policy(environment).format() != Format.json) {
-        environment.err().println("Reading run " + found.name() + "…");
-        environment.err().flush();
+    var runs = new EarlierRuns(store, found -> environment.activity().show("Reading run " + found.name()));
+    Continuation continuation;
+    try {
+      continuation = find(runs, run, acceptChanges).deciding(edited(), givenUp);
+    } catch (EarlierRuns.Unavailable refusal) {
+      if (refusal.unfinished().isPresent()) {
+        restoreHarmful(store, Continuation.of(refusal.unfinished().get(), true, false, false), given);
       }
-    });
-    var continuation = find(runs, run, acceptChanges).deciding(edited(), givenUp);
+      throw refusal;
+    }
     var unknown = NodeArguments.refusal(givenUp.keySet(), continuation.nodes(), "run " + continuation.folder().name());
-    return unknown.isPresent() ? environment.refuse(unknown.get()) : execute(store, continuation, given);
+    if (unknown.isPresent()) {
+      return environment.refuse(unknown.get());
+    }
+    if (!restoreHarmful(store, continuation, given)) {
+      environment.refuse("Stopped. `upg show " + continuation.folder().name() + continuation.folder().storeOption()
+          + "` lists what is still set, and how to continue.");
+      return Exit.STOPPED;
+    }
+    return execute(store, continuation.record().diedInHarmfulScope() ? continuation.readAgain() : continuation, given);
+  }
+
+  /**
+   * Names the run's harmful scopes, and restores those of a killed process with the recorded sources and parameters. Whatever prevents that,
+   * such as the lock or another inventory, is reported by the command's own work, which also leaves them first.
+   *
+   * @return false if the operator has stopped upg meanwhile
+   */
+  private boolean restoreHarmful(RunStore store, Continuation continuation, Map<String, String> given)
+      throws IOException, EarlierRuns.Unavailable {
+    var record = continuation.record();
+    if (policy.policy(environment).format() != Format.json) {
+      record.harm().map(Cells::oneLine).ifPresent(environment.err()::println);
+      environment.err().flush();
+    }
+    if (!record.diedInHarmfulScope()) {
+      return true;
+    }
+    var secrets = new LinkedHashMap<>(given);
+    secrets.keySet().retainAll(record.secrets());
+    return continueRun(store, continuation.onlyHarmful(), secrets) != Exit.STOPPED;
   }
 
   /** @param given the parameters of {@code --set} */
   int execute(RunStore store, Continuation continuation, Map<String, String> given)
+      throws IOException, EarlierRuns.Unavailable {
+    return continueRun(store, continuation, given);
+  }
+
+  private int continueRun(RunStore store, Continuation continuation, Map<String, String> given)
       throws IOException, EarlierRuns.Unavailable {
     var undone = continuation.record().rollsBack();
     if (undone.isEmpty()) {
@@ -119,7 +160,7 @@ abstract class ContinueCommand extends Subcommand {
     var original = Continuation.of(new EarlierRuns(store).find(undone).folder(), true, true, false)
         .deciding(Entry.Edited.Choice.DEFAULT, continuation.allGivenUp());
     var facts = new AcceptedOptions(original.record()).factsDuring(continuation.record(), environment.directory());
-    return rollBack(store, original, facts, given, (rollback, settings) -> {
+    return rollBack(store, continuation.isOnlyHarmful() ? original.onlyHarmful() : original, facts, given, (rollback, settings) -> {
       var stored = options(store, facts(continuation), settings);
       return rollback.continueWith(
           rollback.original().then(rollback.options().rollingBack(stored.playbook(), stored.settings(), stored.limit(),
@@ -137,7 +178,8 @@ abstract class ContinueCommand extends Subcommand {
     var others = new LinkedHashMap<>(given);
     others.keySet().removeAll(secrets.keySet());
     var options = options(store, facts, secrets);
-    return prepare(store, original.restoring(), options, own -> own.compile(store, Optional.empty())
+    var restoring = original.isOnlyHarmful() ? original : original.restoring();
+    return prepare(store, restoring, options, own -> own.compile(store, Optional.empty())
         .map(compilation -> own.preparation().execute(compilation,
             (bound, target, signals) -> work.applyAsInt(new Rollback(own, store, bound, target, signals), others)))
         .orElse(Exit.REFUSED));
@@ -156,21 +198,22 @@ abstract class ContinueCommand extends Subcommand {
 
   private int prepare(RunStore store, Continuation continuation, RunOptions options,
       ToIntFunction<CommandLineRun> work) {
+    var messages = continuation.isOnlyHarmful() ? environment.muted() : environment;
     var missing = Stream
         .of(missing("-i", options.inventories().stream()), missing("--set-file", options.settingsFile().stream()),
             missing("--ssh-config", options.access().sshConfig().stream()))
         .collect(Collectors.joining());
     if (store.isShared() && !missing.isEmpty()) {
-      return environment.refuse("Run " + continuation.folder().name() + " needs files that aren't here:\n" + missing
+      return messages.refuse("Run " + continuation.folder().name() + " needs files that aren't here:\n" + missing
           + "upg: They may hold secrets, so the store doesn't keep them. Run upg in a checkout that has them, or pass these options with their paths.");
     }
     var gone = options.inventories().stream().filter(file -> !Files.exists(environment.resolve(file))).findFirst();
     if (gone.isPresent()) {
-      return environment.refuse("The run's inventory `" + gone.get()
+      return messages.refuse("The run's inventory `" + gone.get()
           + "` no longer exists. Restore it and try again.");
     }
     return work.applyAsInt(CommandLineRun.of(environment, options, parts, Optional.of(continuation), Optional.empty(),
-        policy.isDetached()));
+        policy.isDetached(), inputs));
   }
 
   private String missing(String option, Stream<Path> files) {

@@ -67,6 +67,7 @@ final class FetchCommand extends Subcommand {
     if (!due.isEmpty()) {
       try (var download = new ModuleDownload(project.directory(), environment.err())) {
         for (var module : due.entrySet()) {
+          environment.activity().show("Fetching " + module.getKey());
           pins.put(module.getKey(),
               download.fetch(module.getKey(), module.getValue(), Optional.ofNullable(pins.get(module.getKey()))));
         }

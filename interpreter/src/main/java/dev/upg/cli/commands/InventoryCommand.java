@@ -70,7 +70,7 @@ final class InventoryCommand extends Subcommand {
     // Without a playbook those of this folder count, as for `ansible-inventory`.
     var folder = playbook.map(file -> Inventories.folder(file, environment)).orElse(environment.directory());
     var use = new InventoryUse(Optional.of(folder), VaultOptions.keys(vault.ids(), environment,
-        new PassphrasePrompt(Environment.hiddenLines(), environment::ask, () -> {})),
+        new PassphrasePrompt(Environment.hiddenLines(), environment::ask, environment.activity()::inputEnded)),
         AnsibleOption.config(ansible.isOn(), environment), InventoryUse.Purpose.RUN);
     inventories = ansible.inventories(inventories, environment);
     var inventory = Inventories.read(inventories, use, environment, diagnostics);

@@ -55,6 +55,7 @@ final class ReportCommand extends Subcommand {
   }
 
   private int report(EarlierRuns.Found found) throws IOException {
+    environment.activity().show("Generating the report of run " + found.folder().name());
     Evidence evidence;
     try {
       evidence = EvidenceReader.read(found.folder());

@@ -8,6 +8,7 @@ import dev.upg.cli.options.RunArguments;
 import dev.upg.cli.options.RunOptions;
 import dev.upg.cli.options.StoreOptions;
 import dev.upg.cli.running.CommandLineRun;
+import dev.upg.cli.running.InputCache;
 import dev.upg.language.source.FileErrors;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.PlanFile;
@@ -87,7 +88,8 @@ final class RunCommand extends Subcommand {
           : Rollout.earlierRun(rollout.get(), options.playbook(), maxFailed, store);
       var accepted = earlier.map(run -> new AcceptedOptions(run.record()).addTo(options)).orElse(options);
       return CommandLineRun
-          .of(environment, accepted, parts, earlier, plan.filter(any -> earlier.isEmpty()), policy.isDetached())
+          .of(environment, accepted, parts, earlier, plan.filter(any -> earlier.isEmpty()), policy.isDetached(),
+              new InputCache())
           .execute(store, rollout);
     });
   }

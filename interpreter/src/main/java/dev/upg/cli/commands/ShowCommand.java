@@ -82,6 +82,7 @@ final class ShowCommand extends Subcommand {
     }
     var folder = found.folder();
     if (follow) {
+      environment.activity().show("Following run " + folder.name());
       follow(folder);
       found = EarlierRuns.read(folder);
     }

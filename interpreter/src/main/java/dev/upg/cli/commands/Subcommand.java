@@ -39,12 +39,25 @@ public abstract class Subcommand implements Callable<Integer> {
 
   @Override
   public final Integer call() throws IOException, InterruptedException {
+    environment.activity().show("Running upg " + spec.name());
+    if (environment.errScreen(Environment.Colour.never).live() && !isForProgram()) {
+      environment.activity().start();
+    }
     try {
       return execute();
     } catch (Refusal refusal) {
       return refusal.tell(environment);
     } catch (InvalidArguments e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
+    } finally {
+      environment.activity().stop();
     }
+  }
+
+  /** A program may read a terminal too, as with {@code ssh -t}. */
+  private boolean isForProgram() {
+    var format = spec.findOption("--format");
+    return environment.outIsTerminal() && format != null
+        && format.stringValues().stream().anyMatch(name -> !name.matches("(?i)text|html"));
   }
 }

@@ -93,6 +93,7 @@ final class TestCommand extends Subcommand {
     var text = isJunit ? environment.err() : environment.out();
     var results = new ArrayList<CaseResult>();
     for (var file : files) {
+      environment.activity().show("Testing " + file);
       results.add(CaseResult.of(file.toString(), environment.resolve(file)));
       text.print(results.getLast().text());
       text.flush();

@@ -78,9 +78,16 @@ public final class Targets {
 
   /** The text of one of them, named as given; empty, with a diagnostic, when it can't be read. */
   public static Optional<SourceFile> read(Path path, Environment environment, Diagnostics diagnostics) {
-    return path.equals(STDIN)
-        ? SourceFiles.read(environment.in(), path, diagnostics)
-        : ReadyMade.read(path, environment, diagnostics);
+    environment.activity().show("Checking " + path);
+    if (!path.equals(STDIN)) {
+      return ReadyMade.read(path, environment, diagnostics);
+    }
+    environment.activity().awaitInput();
+    try {
+      return SourceFiles.read(environment.in(), path, diagnostics);
+    } finally {
+      environment.activity().inputEnded();
+    }
   }
 
   /** What is made of each file, in the order of the files; several are worked on at once. */

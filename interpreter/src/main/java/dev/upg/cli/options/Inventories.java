@@ -52,6 +52,7 @@ public final class Inventories {
       use.config().problems().forEach(diagnostics::add);
       return Optional.empty();
     }
+    environment.activity().show("Reading the inventory");
     return InventoryReader.read(files.stream().map(environment::resolve).toList(), use, diagnostics);
   }
 }

@@ -59,6 +59,7 @@ public final class StoreOptions {
   /** @param practice if so, only {@code --store} selects a store */
   public int use(Environment environment, boolean practice, Work work) throws IOException, InterruptedException {
     try (var store = practice && url.isEmpty() ? new FolderStore(environment.directory()) : open(environment)) {
+      environment.activity().show(store.isShared() ? "Reading runs from the store" : "Reading runs");
       return work.with(store);
     } catch (Refusal e) {
       return e.tell(environment);

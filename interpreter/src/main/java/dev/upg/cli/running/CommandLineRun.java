@@ -31,6 +31,7 @@ import dev.upg.run.session.RolledBack;
 import dev.upg.run.session.RunRequest;
 import dev.upg.run.session.RunSession;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -53,7 +54,7 @@ public final class CommandLineRun {
 
   /** @param begun is told when the run begins: it has its folder, and the cluster */
   private CommandLineRun(Environment environment, RunOptions options, Parts parts, Clock clock,
-      Optional<Continuation> continuation, Optional<PlanFile> planned, Consumer<RunFiles> begun) {
+      Optional<Continuation> continuation, Optional<PlanFile> planned, Consumer<RunFiles> begun, InputCache inputs) {
     this.continuation = continuation;
     this.planned = planned;
     this.environment = environment;
@@ -61,29 +62,30 @@ public final class CommandLineRun {
     this.parts = parts;
     this.begun = begun;
     this.clock = clock;
-    this.display = RunDisplay.of(environment, options, clock);
-    this.preparation = new Preparation(environment, options, parts, clock, display,
-        compilation -> isForRollback() || Approvals.areKnown(options.policy().approved(), compilation, display)
+    var whole = RunDisplay.of(environment, options, clock);
+    this.display = isOnlyHarmful() ? whole.preliminary() : whole;
+    this.preparation = new Preparation(display.environment, options, parts, clock, display,
+        compilation -> onlyRestores() || Approvals.areKnown(options.policy().approved(), compilation, display)
             && (continuation.isPresent()
                 || new LintErrors(environment, options, display, clock).permitRun(compilation)),
         continuation.map(run -> run.aborting() ? Integer.MAX_VALUE : run.givenUp().size()).orElse(0),
-        continuation.map(run -> run.record().inputs().getLast().settings()).orElse(Map.of()));
+        continuation.map(run -> run.record().inputs().getLast().settings()).orElse(Map.of()), inputs);
   }
 
   /** @param detached whether another process waits only for the run's beginning */
   public static CommandLineRun of(Environment environment, RunOptions options, Parts parts,
-      Optional<Continuation> continuation, Optional<PlanFile> planned, boolean detached) {
+      Optional<Continuation> continuation, Optional<PlanFile> planned, boolean detached, InputCache inputs) {
     var clock = parts.clock(options.practice());
     if (!detached) {
-      return new CommandLineRun(environment, options, parts, clock, continuation, planned, folder -> {});
+      return new CommandLineRun(environment, options, parts, clock, continuation, planned, folder -> {}, inputs);
     }
     var output = new DetachedOutput(options.practice().isPresent());
-    return new CommandLineRun(output.in(environment), options, parts, clock, continuation, planned, output::begun);
+    return new CommandLineRun(output.in(environment), options, parts, clock, continuation, planned, output::begun, inputs);
   }
 
   /** Another run of this process, with a display of its own. */
   public CommandLineRun then(RunOptions next, Optional<Continuation> earlier) {
-    return new CommandLineRun(environment, next, parts, clock, earlier, Optional.empty(), begun);
+    return new CommandLineRun(environment, next, parts, clock, earlier, Optional.empty(), begun, preparation.inputs());
   }
 
   /** Whether it got as far as its first statement. */
@@ -95,8 +97,12 @@ public final class CommandLineRun {
     return preparation;
   }
 
-  /** Whether this is the run that a rollback undoes: only its own playbook can restore its settings. */
-  private boolean isForRollback() {
+  private boolean isOnlyHarmful() {
+    return continuation.filter(Continuation::isOnlyHarmful).isPresent();
+  }
+
+  /** Whether the run's settings are restored ahead of other work, such as its rollback. That takes its stored playbook. */
+  private boolean onlyRestores() {
     return continuation.filter(run -> run.instructions().keepsOpen()).isPresent();
   }
 
@@ -121,20 +127,20 @@ public final class CommandLineRun {
   }
 
   private Optional<Compilation> compile(RunStore store, Optional<String> rollout, boolean isForStoredRun) {
-    var playbook = stored(store).flatMap(run -> isForRollback()
+    var playbook = stored(store).flatMap(run -> onlyRestores()
         ? StoredPlaybook.of(run)
         : rollout.isPresent()
             ? StoredPlaybook.forRetry(run, options.playbook(), environment)
             : StoredPlaybook.forResume(run, environment, display::hint))
         .or(() -> planned.flatMap(plan -> StoredPlaybook.forPlan(plan, options.playbook(), environment)));
     var shared = continuation.map(run -> StoredPlaybook.sharedModules(run, options.playbook(),
-        !isForRollback() && (run.acceptChanges() || rollout.isPresent()), environment, display::hint));
+        !onlyRestores() && (run.acceptChanges() || rollout.isPresent()), environment, display::hint));
     return preparation.compile(continuation.flatMap(PinnedLibrary::of).or(() -> planned.flatMap(PinnedLibrary::of)),
         playbook, shared.orElse(Map.of()), isForStoredRun ? Compiler::forStoredRun : Compiler::new);
   }
 
   private Optional<Continuation> stored(RunStore store) {
-    return continuation.filter(run -> store.isShared() || StoredPlaybook.isReadyMade(run) || isForRollback());
+    return continuation.filter(run -> store.isShared() || StoredPlaybook.isReadyMade(run) || onlyRestores());
   }
 
   private Map<String, String> facts(Bound bound, RunTarget target, RunStore store, Optional<String> rollout) {
@@ -179,22 +185,27 @@ public final class CommandLineRun {
     }
     Optional.of(bound).filter(any -> undone.isEmpty()).flatMap(own -> wayBack(own, facts))
         .ifPresent(file -> facts.put(WayBack.PLAYBOOK, file));
-    if (options.policy().onFailure().rollsBack()
+    if (options.policy().onFailure().rollsBack() && !isOnlyHarmful()
         && (!facts.containsKey(WayBack.PLAYBOOK) || continuation.filter(Continuation::aborting).isPresent())) {
       return environment.refuse(
           "`--on-failure rollback` needs a run of a playbook that names its rollback with `## @rollback PLAYBOOK`");
     }
     var request = new RunRequest(bound, environment.directory(), options.playbook(), options.inventories(),
         facts, target.practice(), environment.variable().apply(LockNode.FOLDER),
-        options.policy().takeOver(), continuation, planned, keeper, undone);
+        isOnlyHarmful() ? List.of() : options.policy().takeOver(), continuation, planned, keeper, undone);
     var session = new RunSession(request, Natives.all(), () -> preparation.connector(target), parts::journal, clock,
-        new TerminalFrontEnd(environment, options, display, clock, bound, target, signals, run -> {
+        new TerminalFrontEnd(display.environment, options, display, clock, bound, target, signals, run -> {
           folder = Optional.of(run);
-          if (!isForRollback()) {
+          if (!onlyRestores()) {
             begun.accept(run);
           }
         }, rollsBack));
-    return switch (session.execute()) {
+    var result = session.execute();
+    if (isOnlyHarmful()) {
+      // Either way, the command's own work has not started.
+      return signals.isStopRequested() ? Exit.STOPPED : Exit.REFUSED;
+    }
+    return switch (result) {
       case SUCCEEDED, ABORTED -> Exit.FINE;
       case FAILED -> target.practice().isPresent() ? Exit.PROBLEMS : Exit.STOPPED;
       case STOPPED, PARTLY_RESTORED -> Exit.STOPPED;

@@ -20,6 +20,7 @@ import java.util.Optional;
 record LintErrors(Environment environment, RunOptions options, RunDisplay display, Clock clock) {
   /** @return how many there are */
   int show(Compilation compilation) {
+    environment.activity().show("Linting " + options.playbook());
     var errors = find(compilation);
     display.tell(errors);
     return errors.size();

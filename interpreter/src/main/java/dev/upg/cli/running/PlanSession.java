@@ -38,13 +38,14 @@ import dev.upg.run.worstcase.WorstCase;
 import dev.upg.show.view.CauseText;
 import dev.upg.show.view.PlanJson;
 import dev.upg.show.view.PlanText;
-import dev.upg.show.view.ProbeProgress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * One {@code upg plan}, from the text of the playbook to the exit status.
@@ -68,7 +69,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
     var preparation = new Preparation(environment, options, parts, display.clock, display, compilation -> {
       new LintErrors(environment, options, display, display.clock).show(compilation);
       return true;
-    }, 0, Map.of());
+    }, 0, Map.of(), new InputCache());
     if (!options.window().isEmpty()) {
       display.hint("The plan shows the whole run. A maintenance window may spread it over several days.");
     }
@@ -85,13 +86,13 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
       return Exit.REFUSED;
     }
     try (var connector = preparation.connector(target)) {
+      environment.activity().show("Connecting to " + Names.of(new TreeSet<>(bound.addresses().keySet())));
       var sudo = SudoCheck.of(bound, connector, options.givenUp().keySet());
       if (sudo.isPresent()) {
         preparation.display().tell(List.of(sudo.get()));
         return Exit.REFUSED;
       }
-      var line = new ProbeProgress(environment.err(), environment.errScreen(options.policy().colour()).live(),
-          preparation.clock().now());
+      var probes = new AtomicInteger();
       var findings = JsonNodeFactory.instance.objectNode();
       var stores = target.practice().isPresent()
           ? List.<RunStore>of()
@@ -99,7 +100,9 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
       var run = new Planning(
           new Program(bound, Natives.all()).after(new EarlierNotes(bound, stores, Optional.empty(), undone)),
           connector, preparation.clock(), event -> {
-            line.on(event);
+            if (event instanceof RunEvent.CommandStarted probe) {
+              environment.activity().show("Planning: probe " + probes.incrementAndGet() + ", on " + probe.node());
+            }
             if (event instanceof RunEvent.Finding || event instanceof RunEvent.Accepted) {
               findings.withArray(event instanceof RunEvent.Finding ? "findings" : "accepted")
                   .add(JsonEvents.CODEC.write(JsonEvents.EVENT, event).remove(List.of(JsonEvents.EVENT, "at")));
@@ -112,7 +115,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
         return Exit.STOPPED;
       }
       var foreseen = run.execute();
-      line.erase();
+      environment.activity().show("Estimating the duration");
       Acceptances.unused(bound, findings.path("accepted").findValuesAsText("code"))
           .forEach(unused -> environment.err().println("upg: " + unused));
       environment.err().flush();

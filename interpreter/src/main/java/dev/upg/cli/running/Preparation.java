@@ -53,7 +53,7 @@ import java.util.function.Predicate;
  * @param recorded the values of {@code --set} that the run has from earlier processes
  */
 public record Preparation(Environment environment, RunOptions options, Parts parts, Clock clock, RunDisplay display,
-    Predicate<Compilation> check, int missingNodes, Map<String, String> recorded) {
+    Predicate<Compilation> check, int missingNodes, Map<String, String> recorded, InputCache inputs) {
   /** What is done with the bound program; it gives the exit status. The target has all parameters that were given. */
   @FunctionalInterface
   public interface Work { int with(Bound bound, RunTarget target, StopSignals signals); }
@@ -66,6 +66,7 @@ public record Preparation(Environment environment, RunOptions options, Parts par
    */
   Optional<Compilation> compile(Optional<Library> pinned, Optional<StoredPlaybook> stored, Map<String, String> shared,
       BiFunction<Library, Map<String, String>, Compiler> compiler) {
+    environment.activity().show("Compiling " + options.playbook());
     var texts = new HashMap<>(shared);
     stored.map(StoredPlaybook::texts).ifPresent(texts::putAll);
     var diagnostics = new Diagnostics();
@@ -108,9 +109,11 @@ public record Preparation(Environment environment, RunOptions options, Parts par
     var diagnostics = new Diagnostics();
     Work checked = (bound, target,
         signals) -> check.test(compilation) ? work.with(bound, target, signals) : Exit.REFUSED;
-    var keys = VaultOptions.keys(options.access().vaultIds(), environment, display.passphrases());
+    var keys = inputs.keys.computeIfAbsent(options.access().vaultIds(),
+        ids -> VaultOptions.keys(ids, environment, display.passphrases()));
     try (var signals = StopSignals.listen(environment)) {
       if (options.practice().isPresent()) {
+        environment.activity().show("Starting the practice cluster");
         return new PracticeSession(environment, options.practice().get(), clock, display).execute(program,
             signals,
             target -> bound(program, target, keys, new Diagnostics(), signals, checked));
@@ -121,7 +124,9 @@ public record Preparation(Environment environment, RunOptions options, Parts par
       // A playbook without nodes doesn't depend on the project's inventory.
       var inventory = program.groups().isEmpty() && options.inventories().equals(ProjectSettings.inventories(config))
           ? Optional.<Inventory>empty()
-          : Inventories.read(options.inventories(), use, environment, diagnostics);
+          : inputs.inventories.get(
+              new InputCache.InventorySource(options.inventories(), options.playbook(), options.access()), diagnostics,
+              problems -> Inventories.read(options.inventories(), use, environment, problems));
       AnsibleOption.announce(inventory, environment);
       if (diagnostics.hasErrors()) {
         return refuse(diagnostics.sorted());
@@ -134,6 +139,7 @@ public record Preparation(Environment environment, RunOptions options, Parts par
 
   private int bound(CheckedProgram program, RunTarget target, VaultKeys keys, Diagnostics diagnostics,
       StopSignals signals, Work work) {
+    environment.activity().show("Checking the nodes' variables and the parameters");
     var settings = settings(program, target, keys, diagnostics);
     var bound = Binder.bind(program, target.inventory(), options.groups(), settings, options.limit(), missingNodes,
         diagnostics);
@@ -169,7 +175,8 @@ public record Preparation(Environment environment, RunOptions options, Parts par
       Diagnostics diagnostics) {
     var settings = new LinkedHashMap<>(target.settings());
     options.settingsFile()
-        .ifPresent(file -> settings.putAll(SettingsFile.read(file, environment.directory(), keys, diagnostics)));
+        .ifPresent(file -> settings.putAll(inputs.settings.get(file, diagnostics,
+            problems -> SettingsFile.read(file, environment.directory(), keys, problems))));
     settings.putAll(given(program));
     warnOfShownSecrets(program, options.settings().keySet(), environment);
     return settings;

@@ -71,6 +71,7 @@ public final class RehearsalSession {
       RehearsalText.list(listed.get(), environment.outScreen(colour), environment.out());
       return Exit.FINE;
     }
+    environment.activity().show("Writing the reports");
     var report = withPages(new RehearsalReport(request.playbook().file(), result, request.selection(),
         Duration.between(start, Instant.now()), command, Map.of()));
     switch (format) {

@@ -53,6 +53,15 @@ abstract sealed class RunDisplay {
         : new Text(environment, options, clock);
   }
 
+  /** For restoring harmful scopes ahead of a command's own work. */
+  final RunDisplay preliminary() {
+    return new Preliminary(this);
+  }
+
+  final boolean isPreliminary() {
+    return this instanceof Preliminary;
+  }
+
   /** What was found before the run. */
   abstract void tell(List<Diagnostic> diagnostics);
 
@@ -66,11 +75,16 @@ abstract sealed class RunDisplay {
 
   abstract EventListener view();
 
+  /** Shows an event of the {@link #preliminary} work. */
+  abstract void beforeRun(RunEvent event);
+
   void ask(String prompt) {
     environment.ask(prompt);
   }
 
-  void answered() {}
+  void answered() {
+    environment.activity().inputEnded();
+  }
 
   final Optional<TypedLine> typed() {
     return environment.person().map(person -> new TypedLine(person, this::ask, this::answered));
@@ -154,6 +168,13 @@ abstract sealed class RunDisplay {
     }
 
     @Override
+    void beforeRun(RunEvent event) {
+      if (Run.isOfRestoring(event)) {
+        view.on(event);
+      }
+    }
+
+    @Override
     EventListener view() {
       return view;
     }
@@ -174,11 +195,13 @@ abstract sealed class RunDisplay {
     @Override
     void ask(String prompt) {
       keyboard.ifPresent(Keyboard::rest);
+      environment.activity().awaitInput();
       view.ask(prompt);
     }
 
     @Override
     void answered() {
+      environment.activity().inputEnded();
       view.answered();
       keyboard.ifPresent(Keyboard::again);
     }
@@ -211,6 +234,45 @@ abstract sealed class RunDisplay {
     }
   }
 
+  /** Shows only the work on the nodes, and asks only for passwords. The run that follows has the title, warnings, refusals and summary. */
+  private static final class Preliminary extends RunDisplay {
+    private final RunDisplay whole;
+
+    private Preliminary(RunDisplay whole) {
+      super(whole.environment.muted(), whole.options, whole.clock);
+      this.whole = whole;
+    }
+
+    @Override
+    void tell(List<Diagnostic> diagnostics) {}
+
+    @Override
+    void hint(String text) {}
+
+    @Override
+    void logIsIn(Path file) {}
+
+    @Override
+    EventListener view() {
+      return whole::beforeRun;
+    }
+
+    @Override
+    void ask(String prompt) {
+      whole.ask(prompt);
+    }
+
+    @Override
+    void beforeRun(RunEvent event) {
+      whole.beforeRun(event);
+    }
+
+    @Override
+    void answered() {
+      whole.answered();
+    }
+  }
+
   /** For machines: everything on stdout, one object a line. */
   private static final class Json extends RunDisplay {
     private final JsonEvents view;
@@ -234,6 +296,17 @@ abstract sealed class RunDisplay {
     @Override
     void logIsIn(Path file) {
       view.logIsIn(file);
+    }
+
+    /** Only hints and diagnostics may precede {@code run-started}. */
+    @Override
+    void beforeRun(RunEvent event) {
+      if (event instanceof RunEvent.Said said) {
+        hint(said.text());
+      } else if (event instanceof RunEvent.ScopeLeft left && left.succeeded()) {
+        hint("Restored " + (left.text().isEmpty() ? left.scope() : left.text())
+            + left.node().map(node -> " on " + node).orElse(""));
+      }
     }
 
     @Override

@@ -55,6 +55,11 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
   }
 
   @Override
+  public void activity(String text) {
+    environment.activity().show(text);
+  }
+
+  @Override
   public void error(String text) {
     environment.refuse(text);
   }
@@ -106,7 +111,7 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
       this.folder = folder;
       this.log = RunLog.open(folder, ZoneId.systemDefault());
       this.evidence = EvidenceFile.open(folder);
-      this.notices = new Notices(options.policy().targets(), folder.name());
+      this.notices = new Notices(display.isPreliminary() ? List.of() : options.policy().targets(), folder.name());
     }
 
     @Override

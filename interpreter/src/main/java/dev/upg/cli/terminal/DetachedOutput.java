@@ -29,7 +29,7 @@ public final class DetachedOutput extends PrintWriter {
   /** The same surroundings, with this for both streams, and nobody there to ask. */
   public Environment in(Environment environment) {
     return new Environment(this, this, environment.directory(), environment.variable(), false, false, environment
-        .unicode(), environment.size(), Optional.empty(), environment.in());
+        .unicode(), environment.size(), Optional.empty(), environment.in(), ActivityLine.none());
   }
 
   /** Tells how to follow the run, and goes on in its folder. */

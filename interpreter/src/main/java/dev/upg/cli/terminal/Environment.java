@@ -7,7 +7,9 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,7 +30,7 @@ import java.util.function.Supplier;
  */
 public record Environment(PrintWriter out, PrintWriter err, Path directory, Function<String, Optional<String>> variable,
     boolean outIsTerminal, boolean errIsTerminal, boolean unicode, TerminalSize size, Optional<Person> person,
-    InputStream in) {
+    InputStream in, ActivityLine activity) {
   public enum Colour { auto, always, never }
 
   public static Environment ofProcess() {
@@ -36,18 +38,36 @@ public record Environment(PrintWriter out, PrintWriter err, Path directory, Func
         StandardCharsets.UTF_8);
     // A bare container has no locale, but its terminal shows UTF-8: marks stay ASCII there, people's own text isn't lost.
     var written = charset.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : charset;
-    return new Environment(writer(FileDescriptor.out, written), writer(FileDescriptor.err, written), Path.of(""),
-        name -> Optional.ofNullable(System.getenv(name)).filter(value -> !value.isEmpty()), Terminal.isTerminal(1),
-        Terminal.isTerminal(2), charset.name().startsWith("UTF"), new TerminalSize(Terminal::size),
+    boolean outIsTerminal = Terminal.isTerminal(1);
+    boolean errIsTerminal = Terminal.isTerminal(2);
+    var size = new TerminalSize(Terminal::size);
+    OutputStream out = new FileOutputStream(FileDescriptor.out);
+    OutputStream err = new FileOutputStream(FileDescriptor.err);
+    var activity = ActivityLine.none();
+    // The reader of a pipe, such as a pager, may write to the same terminal.
+    if (errIsTerminal && (outIsTerminal || Terminal.isFile(1))) {
+      activity = ActivityLine.ofProcess(err, size);
+      out = outIsTerminal ? activity.watching(out) : out;
+      err = activity.watching(err);
+    }
+    return new Environment(new ProcessOutput(out, written), new ProcessOutput(err, written), Path.of(""),
+        name -> Optional.ofNullable(System.getenv(name)).filter(value -> !value.isEmpty()), outIsTerminal,
+        errIsTerminal, charset.name().startsWith("UTF"), size,
         Terminal.isTerminal(0)
             ? Optional.of(new TerminalInput(new FileInputStream(FileDescriptor.in)))
             : Optional.empty(),
-        new FileInputStream(FileDescriptor.in));
+        new FileInputStream(FileDescriptor.in), activity);
   }
 
   /** The same in another folder. */
   public Environment in(Path folder) {
-    return new Environment(out, err, folder, variable, outIsTerminal, errIsTerminal, unicode, size, person, in);
+    return new Environment(out, err, folder, variable, outIsTerminal, errIsTerminal, unicode, size, person, in, activity);
+  }
+
+  /** The same without messages on stderr, and with nobody to ask. */
+  public Environment muted() {
+    return new Environment(out, new PrintWriter(Writer.nullWriter()), directory, variable, outIsTerminal, false,
+        unicode, size, Optional.empty(), in, activity);
   }
 
   public Screen outScreen(Colour colour) {
@@ -110,9 +130,5 @@ public record Environment(PrintWriter out, PrintWriter err, Path directory, Func
 
   private boolean isDumb() {
     return variable.apply("TERM").filter(term -> !term.equals("dumb")).isEmpty();
-  }
-
-  private static PrintWriter writer(FileDescriptor descriptor, Charset charset) {
-    return new ProcessOutput(new FileOutputStream(descriptor), charset);
   }
 }

@@ -43,6 +43,10 @@ public final class StopSignals implements AutoCloseable {
     return received == 0;
   }
 
+  public synchronized boolean isStopRequested() {
+    return received > 0;
+  }
+
   /** Ends the run like a first signal, for another reason. */
   public void stop(String why) {
     beforeStop.run();

@@ -2,6 +2,7 @@ package dev.upg.cli.terminal;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,14 +24,37 @@ public final class Terminal {
   static boolean isTerminal(int descriptor) {
     try {
       if (Files.isDirectory(DESCRIPTORS)) {
-        var target = Files.readSymbolicLink(DESCRIPTORS.resolve(Integer.toString(descriptor))).toString();
-        return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
+        return leadsToTerminal(DESCRIPTORS.resolve(Integer.toString(descriptor)));
       }
       return finish(new ProcessBuilder("test", "-t", Integer.toString(descriptor)).inheritIO().start());
     } catch (IOException e) {
       // A closed descriptor, or no `test`: nobody looks at it.
       return false;
     }
+  }
+
+  private static boolean leadsToTerminal(Path descriptor) {
+    try {
+      var target = Files.readSymbolicLink(descriptor).toString();
+      return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
+    } catch (IOException closed) {
+      return false;
+    }
+  }
+
+  static boolean isFile(int descriptor) {
+    return Files.isRegularFile(Path.of("/dev/fd", Integer.toString(descriptor)));
+  }
+
+  /** Whether a program that upg has started has a terminal open, as git or a password script does to prompt. Without /proc, any may. */
+  static boolean isUsedByChild() {
+    return ProcessHandle.current().descendants().anyMatch(child -> {
+      try (var descriptors = Files.list(Path.of("/proc", Long.toString(child.pid()), "fd"))) {
+        return descriptors.anyMatch(Terminal::leadsToTerminal);
+      } catch (IOException | UncheckedIOException e) {
+        return !Files.isDirectory(DESCRIPTORS);
+      }
+    });
   }
 
   /** Whether this process may read from its terminal: one that a shell keeps in the background is stopped when it does. */

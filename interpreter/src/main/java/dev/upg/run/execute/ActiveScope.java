@@ -157,7 +157,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
 
   OpenScope open() {
     return new OpenScope(shown, inside.node(), before(), caption(), Caption.text(declaration().leaveText(), inside),
-        inside.ledger().state().isUnsure(place()), "");
+        inside.ledger().state().isUnsure(place()), "", function.marks().has(Mark.Kind.HARMFUL));
   }
 
   /** After a block that didn't complete. Returns why the scope isn't restored, if it isn't. */

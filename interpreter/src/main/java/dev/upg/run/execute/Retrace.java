@@ -48,6 +48,7 @@ final class Retrace implements Interpreter, Effects {
   private final RunServices run;
   private final History history;
   private final Environment names;
+  private final Optional<Place> goal;
   private final Set<Place> reached = new HashSet<>();
   private final Map<Place, Request> changes = new LinkedHashMap<>();
   private final Map<Place, ActiveScope> scopes = new HashMap<>();
@@ -70,6 +71,17 @@ final class Retrace implements Interpreter, Effects {
   }
 
   Retrace(List<Statement> block, Frame frame, History recorded) {
+    this(block, frame, recorded, Optional.empty());
+  }
+
+  /** Of the statements around a place, and of the variables that they can use. Earlier steps and other nodes' turns are left out. */
+  static Retrace towards(Place goal, Frame top) {
+    return new Retrace(top.context().program().bound().program().unit().statements(), top, top.ledger().history(),
+        Optional.of(goal));
+  }
+
+  private Retrace(List<Statement> block, Frame frame, History recorded, Optional<Place> goal) {
+    this.goal = goal;
     live = frame.context();
     history = recorded.withAllAnswers();
     run = live.run().retracing(history);
@@ -117,9 +129,14 @@ final class Retrace implements Interpreter, Effects {
 
   @Override
   public Optional<Value> run(List<Statement> statements, Frame frame) {
-    boolean isKnown = true;
-    for (int i = 0; i < statements.size(); i++) {
+    var way = IntStream.range(0, statements.size()).filter(i -> goal.isPresent() && hasGoal(frame.position().statement(i)))
+        .findFirst();
+    boolean isKnown = way.isEmpty();
+    for (int i = 0; i <= way.orElse(statements.size() - 1); i++) {
       var statement = statements.get(i);
+      if (i < way.orElse(0) && !(statement instanceof Statement.Let)) {
+        continue;
+      }
       var at = Purposes.frame(statements, i, frame);
       if (at.position().recorded() && !at.looks()) {
         ClosingChecks.condition(statement)
@@ -171,6 +188,10 @@ final class Retrace implements Interpreter, Effects {
     };
   }
 
+  private boolean hasGoal(Position position) {
+    return goal.filter(position::contains).isPresent();
+  }
+
   private Optional<Value> ifReached(Optional<Block> block, Frame frame) {
     return block.filter(inner -> frame.position().recorded() && IntStream.range(0, inner.statements().size())
         .anyMatch(at -> reached.contains(frame.position().statement(at).place()))).flatMap(frame::run);
@@ -216,6 +237,9 @@ final class Retrace implements Interpreter, Effects {
 
   private Optional<Value> with(Statement.With with, Frame frame) {
     withs.put(frame.place(), () -> new LapsedChecks(with, frame.in(live)));
+    if (goal.equals(Optional.of(frame.place()))) {
+      return Optional.empty();
+    }
     for (int i = 0; i < with.scopes().size(); i++) {
       try {
         var scope = ActiveScope.called((Expression.Call) with.scopes().get(i), i, frame);
@@ -236,6 +260,9 @@ final class Retrace implements Interpreter, Effects {
       var inside = frame.forItem(loop, item.value()).at(frame.position().at(item.place()));
       if (isWhole || reached.contains(item.place())) {
         positions.set(item, inside);
+        if (hasGoal(frame.position()) && !hasGoal(inside.position())) {
+          continue;
+        }
         var returned = (item.value() instanceof Value.NodeRef node ? inside.onNode(node.name()) : inside)
             .run(loop.body());
         if (returned.isPresent()) {

@@ -164,6 +164,10 @@ public final class Run implements Stoppable {
           : ledger.state().hasSent(Place.ROOT) ? Discovery.Mode.KEEP : Discovery.Mode.PROBE).stream()
           .filter(found -> !found.source().isEmpty()).forEach(found -> say("found on " + found.withRoles()));
       var interrupted = new InterruptedChanges(run, program, questions, recording.aborting());
+      if (recording.instructions().isOnlyHarmful()) {
+        new Undo(frame, questions, repeats).leaveHarmful(interrupted);
+        return Outcome.STOPPED;
+      }
       if (!recording.history().isEmpty()) {
         resume(frame, interrupted);
       }
@@ -232,7 +236,8 @@ public final class Run implements Stoppable {
     ledger.keep(now -> new Moment.Closed(now));
   }
 
-  private static boolean isOfRestoring(RunEvent event) {
+  /** Whether an event is about the work of restoring, and not about the run as a whole. */
+  public static boolean isOfRestoring(RunEvent event) {
     return switch (event) {
       case RunEvent.GivenUp node -> !node.notRestored().isEmpty();
       default -> !(event instanceof RunEvent.RunStarted || event instanceof RunEvent.RunResumed

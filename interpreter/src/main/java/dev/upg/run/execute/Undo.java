@@ -94,8 +94,8 @@ final class Undo {
   private void leaveEarly(ActiveScope scope) {
     var place = scope.place();
     boolean completed = ledger.state().isLeavingAfterSuccess(place);
-    if (!completed) {
-      retrace().checksIn(place.parent()).ifPresent(LapsedChecks::beforeLeaving);
+    if (!completed && !ledger.history().confirmations(place.parent().then(Step.Part.BODY)).isEmpty()) {
+      Retrace.towards(place.parent(), top).checksIn(place.parent()).ifPresent(LapsedChecks::beforeLeaving);
     }
     ledger.reach(place);
     repeats.confinedTo(place.then(Step.Part.LEAVE),

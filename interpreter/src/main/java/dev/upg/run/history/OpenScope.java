@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param failure why the latest process couldn't restore it; may be empty
  */
 public record OpenScope(String shown, Optional<String> node, Map<String, String> before, String enterText,
-    String leaveText, boolean isUnsure, String failure) {
+    String leaveText, boolean isUnsure, String failure, boolean isHarmful) {
   /** A longer value isn't shown on the screen. */
   private static final int LONGEST = 40;
 
@@ -30,7 +30,7 @@ public record OpenScope(String shown, Optional<String> node, Map<String, String>
 
   static OpenScope of(Entry.ScopeEntered entered, boolean isUnsure, String failure) {
     return new OpenScope(entered.shown(), entered.node().or(entered.place()::itemName), entered.before(),
-        entered.enterText(), entered.leaveText(), isUnsure, failure);
+        entered.enterText(), entered.leaveText(), isUnsure, failure, entered.harmful());
   }
 
   public String withFailure(Function<OpenScope, String> shown) {
@@ -39,12 +39,17 @@ public record OpenScope(String shown, Optional<String> node, Map<String, String>
 
   /** Its texts go too, since they may hold values. */
   public OpenScope withoutValues() {
-    return new OpenScope(shown, node, Map.of(), "", "", isUnsure, "");
+    return new OpenScope(shown, node, Map.of(), "", "", isUnsure, "", isHarmful);
   }
 
   /** For files and programs: the call with every saved value, as {@code drained(node) (on kv-2, weight was 100)}. */
   public String text() {
     return line(shown, values(Integer.MAX_VALUE));
+  }
+
+  /** What it has set and where, without how to restore it. */
+  String title() {
+    return line(enterText.isEmpty() ? shown : enterText, List.of());
   }
 
   /** For the screen: its texts, or else the call and the short values. */

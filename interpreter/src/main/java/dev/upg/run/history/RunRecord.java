@@ -1,5 +1,6 @@
 package dev.upg.run.history;
 
+import dev.upg.language.diagnostic.Names;
 import dev.upg.run.event.Cause;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
@@ -133,6 +134,20 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
 
   public List<String> openScopes(Function<OpenScope, String> shown) {
     return RunState.stillSet(inherited, scopes.stream().map(shown), givenUp);
+  }
+
+  /** One line that names the harmful scopes that no process is in charge of, the innermost first. */
+  public Optional<String> harm() {
+    var harmful = scopes.reversed().stream().filter(OpenScope::isHarmful).map(OpenScope::title).distinct().toList();
+    if (harmful.isEmpty() || !isResumable()) {
+      return Optional.empty();
+    }
+    return Optional.of((isEndUnknown() ? "Harmful, and may still be set: " : "Harmful, and still set: ") + Names.of(harmful));
+  }
+
+  /** Whether its process died inside a harmful scope. Any other has tried to restore it. */
+  public boolean diedInHarmfulScope() {
+    return state == State.DIED && harm().isPresent();
   }
 
   /** Whether its journal in a store has no end. The process may have died, or have lost the store and ended in order. */

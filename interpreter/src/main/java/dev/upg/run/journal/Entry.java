@@ -47,8 +47,8 @@ public sealed interface Entry {
   /**
    * A process begins to work on the run.
    *
-   * @param how {@code run}, {@code resume}, {@code abort}, or {@code rollback} if it restores settings for one
-   * @param facts as in {@link Opened}: its options, which the next process starts from. Empty for the first process, and up to 0.3.0
+   * @param how {@code run}, {@code resume}, {@code abort}, {@code rollback} if it restores settings for one, or {@code restore} if only harmful ones
+   * @param facts as in {@link Opened}: its options, which the next process starts from. Empty for the first process, for {@code restore}, and up to 0.3.0
    */
   record Began(Instant at, String how, String user, String host, long pid,
       Optional<Map<String, String>> facts) implements Entry {

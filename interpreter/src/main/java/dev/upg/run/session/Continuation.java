@@ -53,22 +53,35 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
     record().givenUp().forEach(recorded -> all.remove(recorded.node()));
     all.putAll(givenUp);
     return new Continuation(folder, contents,
-        new Instructions(aborting(), instructions.rerun(), edited, !acceptChanges, all, instructions.keepsOpen()),
+        new Instructions(aborting(), instructions.rerun(), edited, !acceptChanges, all, instructions.extent()),
         acceptChanges, revisions, record);
   }
 
   /** To restore what a failure would have restored, before a rollback. */
   public Continuation restoring() {
+    return restoring(Instructions.Extent.AS_AFTER_FAILURE, acceptChanges);
+  }
+
+  private Continuation restoring(Instructions.Extent extent, boolean acceptsChanges) {
     return new Continuation(folder, contents,
-        new Instructions(true, false, Entry.Edited.Choice.DEFAULT, false, instructions.givenUp(), true),
-        acceptChanges, revisions, record);
+        new Instructions(true, false, Entry.Edited.Choice.DEFAULT, false, instructions.givenUp(), extent),
+        acceptsChanges, revisions, record);
+  }
+
+  /** To restore its harmful scopes and nothing else. That needs the recorded sources and inputs, so it accepts no change. */
+  public Continuation onlyHarmful() {
+    return restoring(Instructions.Extent.HARMFUL, false);
+  }
+
+  public boolean isOnlyHarmful() {
+    return instructions.isOnlyHarmful();
   }
 
   /** The same, as the run is now. */
   public Continuation readAgain() throws IOException {
     var now = of(folder, aborting(), acceptChanges, instructions.rerun()).deciding(instructions.edited(),
         instructions.givenUp());
-    return instructions.keepsOpen() ? now.restoring() : now;
+    return instructions.keepsOpen() ? now.restoring(instructions.extent(), acceptChanges) : now;
   }
 
   public boolean aborting() {
@@ -117,7 +130,11 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
   }
 
   String how() {
-    return instructions.keepsOpen() ? "rollback" : aborting() ? "abort" : "resume";
+    return switch (instructions.extent()) {
+      case ALL -> aborting() ? "abort" : "resume";
+      case AS_AFTER_FAILURE -> "rollback";
+      case HARMFUL -> "restore";
+    };
   }
 
   /** What the run is of: as it began, or as a person accepted last. */

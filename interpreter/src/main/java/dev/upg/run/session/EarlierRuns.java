@@ -26,8 +26,20 @@ public record EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
 
   /** There is no such run, or it can't be used; the message is for the user. */
   public static final class Unavailable extends Exception {
+    private final transient Optional<RunFiles> unfinished;
+
     private Unavailable(String message) {
+      this(message, Optional.empty());
+    }
+
+    private Unavailable(String message, Optional<RunFiles> unfinished) {
       super(message, null, false, false);
+      this.unfinished = unfinished;
+    }
+
+    /** The run that has to be continued or ended first. */
+    public Optional<RunFiles> unfinished() {
+      return unfinished;
     }
   }
 
@@ -145,7 +157,8 @@ public record EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
     }
     if (record.state().canGoOn() && record.hasChangedNodes()) {
       throw new Unavailable("Run " + run + " is an unfinished rollback of run " + record.rollsBack().get()
-          + "; continue it with `" + record.resume() + "`, or end it with `" + record.abort() + "` and try again");
+          + "; continue it with `" + record.resume() + "`, or end it with `" + record.abort() + "` and try again",
+          Optional.of(found.folder()));
     }
     return toRollBack(record.rollsBack(), acceptChanges);
   }

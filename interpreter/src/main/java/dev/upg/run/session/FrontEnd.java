@@ -8,7 +8,6 @@ import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
 import dev.upg.run.journal.RunFiles;
-
 import java.io.IOException;
 import java.util.List;
 
@@ -22,6 +21,9 @@ public interface FrontEnd {
 
   /** What upg is doing while that takes a moment. */
   default void progress(String text) {}
+
+  /** What upg does from now on. A terminal shows it while there is no other output. */
+  default void activity(String text) {}
 
   /** Why nothing was run, or why the run's records are incomplete. */
   void error(String text);

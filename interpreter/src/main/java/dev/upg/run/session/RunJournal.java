@@ -61,7 +61,7 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
     return new RunJournal(folder, file,
         new Recording(writer.apply(file), History.none(), request.isReadOnly() ? "" : folder.name() + "-1",
             new Instructions(false, false, Entry.Edited.Choice.DEFAULT, false, RunRequest.givenUp(request.facts()),
-                false),
+                Instructions.Extent.ALL),
             List.of(),
             selector(folder), record.secretOptions()),
         "run", Optional.empty(), Optional.empty(), record);
@@ -90,7 +90,8 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
             folder.name() + "-" + process, continuation.instructions(),
             accepted.map(AcceptedChanges::lines).orElse(List.of()), selector(folder),
             continuation.record().secretOptions(facts)),
-        continuation.how(), Optional.of(facts), accepted, continuation.record());
+        // The options of a command count only once it is accepted.
+        continuation.how(), continuation.isOnlyHarmful() ? Optional.empty() : Optional.of(facts), accepted, continuation.record());
   }
 
   private static String selector(RunFiles run) {

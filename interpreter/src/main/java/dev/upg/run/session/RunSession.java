@@ -1,6 +1,7 @@
 package dev.upg.run.session;
 
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Names;
 import dev.upg.language.source.FileErrors;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.clock.Clock;
@@ -19,6 +20,7 @@ import dev.upg.run.journal.HeldJournal;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.RunKey;
 import dev.upg.run.journal.StoreException;
+import dev.upg.run.lock.LockNode;
 import dev.upg.run.lock.RollbackOffer;
 import dev.upg.run.plan.Planning;
 import dev.upg.run.store.StoreJournal;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -77,11 +80,17 @@ public final class RunSession {
         requireWholeLoops();
       }
       if (request.plan().isPresent()) {
+        front.activity("Comparing the cluster with the plan");
         requireSamePlan(request.plan().get());
       }
       if (continuation.filter(run -> run.record().state() == RunRecord.State.SUCCEEDED).isPresent()) {
         return alreadySucceeded(continuation.get());
       }
+      if (continuation.filter(run -> run.record().state() == RunRecord.State.ABORTED).isPresent()) {
+        front.hint("Run " + continuation.get().folder().name() + " was aborted already.");
+        return continuation.get().aborting() ? RunResult.ABORTED : RunResult.REFUSED;
+      }
+      front.activity("Checking the inputs and earlier runs");
       var earlier = continuation.map(run -> run.contents().entries()).orElse(List.of());
       var closed = schedule(earlier).refusal(clock.now(), earlier);
       if (closed.isPresent()) {
@@ -156,6 +165,7 @@ public final class RunSession {
       OpenQuestions.warning(bound, natives, journal.earlier().answers(), front.approved()).ifPresent(front::hint);
     }
     continuation.ifPresent(any -> front.progress("Connecting to the nodes…"));
+    front.activity("Connecting to " + Names.of(new TreeSet<>(bound.addresses().keySet())));
     var status = new RunStatus();
     var me = ClusterHold.holder(bound.program().title(), journal, clock.now())
         .with(request.facts().containsKey(WayBack.PLAYBOOK) ? RollbackOffer.UNKNOWN : RollbackOffer.NONE);
@@ -179,6 +189,9 @@ public final class RunSession {
       }
       var lock = new ClusterLockRequest(front, new BorrowedLock(journal.folder(), me, request.store()), nodes, me,
           status, request.store(), fencing);
+      if (!request.isReadOnly()) {
+        front.activity("Locking " + Names.of(nodes.targets().all().stream().map(LockNode::name).distinct().toList()));
+      }
       hold = request.isReadOnly()
           ? lock.enterWithoutLock()
           : lock.enter(request.takeOver(), halfDone, request.rollsBack().map(RolledBack::name), clock.now());
@@ -188,6 +201,7 @@ public final class RunSession {
           return endedDuringOutage(journal, hold);
         }
       }
+      front.activity("Checking the nodes for changes by other runs");
       requireStillWanted(hold, journal);
     } catch (Refused | InterruptedException e) {
       journal.refused();
@@ -238,6 +252,7 @@ public final class RunSession {
   private RunResult run(RunJournal journal, Cluster cluster, RunStatus status, FrontEnd.Observer observer,
       Optional<StoreFencing> fencing)
       throws IOException {
+    front.activity(journal.recording().aborting() ? "Restoring settings" : "Running " + bound.program().title());
     TakenOver.end(journal.folder());
     try {
       journal.began(clock.now());
@@ -266,8 +281,12 @@ public final class RunSession {
     request.store().secrets().forEach(run::mask);
     fencing.ifPresent(stored -> stored.attach(run));
     var outcome = observer.execute(run);
+    front.activity("Closing the journal and the connections");
     try {
-      journal.recording().journal().keep(run.ended(outcome));
+      // All else is as the killed process has left it, so the run still counts as died.
+      if (!journal.recording().instructions().isOnlyHarmful()) {
+        journal.recording().journal().keep(run.ended(outcome));
+      }
       if (outcome == RunEvent.Outcome.SUCCEEDED && request.rollsBack().isPresent()) {
         request.rollsBack().get().returned(journal.folder().name(), bound.limit().orElse(bound.addresses().keySet()),
             request.store());

@@ -55,6 +55,9 @@ public record RunPage(RunRecord record, Optional<String> damage, Map<String, Str
   }
 
   private void head() {
+    if (damage.isEmpty()) {
+      record.harm().ifPresent(harm -> lines.add(screen.paint(Style.RED, Cells.oneLine(harm))));
+    }
     lines.add(record.opened().facts().getOrDefault("title", ""));
     record.cluster().ifPresent(cluster -> row("cluster", cluster));
     row("run", record.folder().name());

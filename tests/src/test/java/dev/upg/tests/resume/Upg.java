@@ -141,6 +141,9 @@ final class Upg {
   }
 
   private Status runOrContinue(CommandLine line, MemoryStore store, Terminal front, Clock clock) throws IOException {
+    if (line.verb() != CommandLine.Verb.RUN && !restoreHarmful(line, store, front, clock)) {
+      return Status.STOPPED;
+    }
     var continuation = line.verb() == CommandLine.Verb.RUN
         ? Optional.<Continuation>empty()
         : Optional
@@ -155,6 +158,27 @@ final class Upg {
       return Status.REFUSED;
     }
     return session(request(bound.get(), options, continuation, store, Optional.empty()), front, clock);
+  }
+
+  /** The first step of a resume or an abort. Returns false if upg was killed or stopped in it. */
+  private boolean restoreHarmful(CommandLine line, MemoryStore store, Terminal front, Clock clock) throws IOException {
+    var run = Continuation.of(store, true, false, false).deciding(Entry.Edited.Choice.DEFAULT,
+        line.givenUp().stream().collect(Collectors.toMap(node -> node, node -> "dead")));
+    if (!run.record().diedInHarmfulScope()) {
+      return true;
+    }
+    var options = options(line, Optional.of(run));
+    var muted = new Terminal(front.invocation, front.cluster, front.waiting);
+    bind(StoredPlaybook.of(run).orElseThrow().playbook().text(), line, Map.copyOf(options.settings()), line.limit(), muted)
+        .ifPresent(bound -> session(request(bound, options, Optional.of(run.onlyHarmful()), store, Optional.empty()),
+            muted, clock));
+    if (muted.sawBug) {
+      throw new IllegalStateException(muted.errors.toString());
+    }
+    if (muted.sawStop) {
+      front.commands = run.record().commands();
+    }
+    return !muted.sawStop && !front.invocation.isKilled();
   }
 
   /** The steps of {@link Rollback}, without its plan and its question. */
@@ -286,6 +310,7 @@ final class Upg {
     private final Consumer<Boolean> waiting;
     private volatile List<ClusterStatus.Command> commands = List.of();
     private volatile boolean sawBug;
+    private volatile boolean sawStop;
 
     Terminal(Invocation invocation, Cluster cluster, Consumer<Boolean> waiting) {
       this.waiting = waiting;
@@ -414,6 +439,8 @@ final class Upg {
     public void on(RunEvent event) {
       if (event instanceof RunEvent.Failed failed) {
         show(List.of(failed.cause()));
+      } else if (event instanceof RunEvent.StopAsked) {
+        sawStop = true;
       } else if (event instanceof RunEvent.RunEnded end) {
         commands = end.status().map(ClusterStatus::commands).orElse(List.of());
       }

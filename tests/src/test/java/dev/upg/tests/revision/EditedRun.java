@@ -104,7 +104,7 @@ final class EditedRun {
       throw new Confirmation.CannotAsk("no terminal");
     }, Optional.empty()),
         new Recording(new Memory(), before(entries), "test",
-            new Instructions(false, false, edited, false, Map.of(), false),
+            new Instructions(false, false, edited, false, Map.of(), Instructions.Extent.ALL),
             List.of(), "", ""));
     try {
       return run.execute();
