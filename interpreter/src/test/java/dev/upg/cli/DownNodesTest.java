@@ -138,6 +138,18 @@ final class DownNodesTest {
   }
 
   @Test
+  void aRefusalAfterAChangeAdvisesAnAbortFirst() throws IOException {
+    failAt("a2",
+        "foreach node in app { put(node) }\nforeach node in app { wait until running(node) == version timeout 1s }");
+    assertEnds(session.run("rollback", "--yes", "-v"), 2, "run `upg rollback --limit a2` first");
+    assertEnds(session.run("rollback", "--yes"), 3, "run `upg abort` and `upg rollback --limit a2` first");
+    upg(0, session, "abort");
+    upg(0, session, "rollback --yes --limit a2");
+    upg(0, session, "rollback --yes");
+    assertEquals("a2=1.0 a2=1.0 a1=1.0", servers.changes());
+  }
+
+  @Test
   void aNodeThatWasReturnedWithoutACheckHoldsUpTheNextRollback() throws IOException {
     failAt("a2", "foreach node in app { put(node) }");
     upg(0, session, "rollback --yes --limit a2");

@@ -6,18 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.upg.Gate;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A stopped server is up again only after a start and a check, and the summary says what is known of one that isn't. */
 @Gate
 final class UpAgainTest {
   private static final String HALT = "## @disrupts; action halt(n: Server) { <off> }; ";
+  private static final String ROLLING = "foreach n in kv { <restart>; [fine(n)] }";
   private ToyStore store;
 
   @BeforeEach
@@ -46,6 +49,8 @@ final class UpAgainTest {
       "scope still(n: Server) { enter { <stop> }; leave { <start> } }; foreach n in kv { with still(n) { say \"in\" }; fail \"x\" }",
       "scope out(n: Server) { enter { <drop> }; leave { <add>; [quiet(n)] } }; foreach n in kv { with out(n) { <restart>; fail \"x\" } }",
       "## @disrupts; ## @starts; action all(n: Server) { <off>; [quiet(n)]; require n != kv[0]; <on> }; foreach n in kv { all(n) }",
+      "## @disrupts; ## @starts; action all(n: Server) { step \"s\" { <off>; [quiet(n)]; require n != kv[0]; <on> } }; foreach n in kv { all(n) }",
+      "action work(n: Server) { <stop>; [quiet(n)]; require n != kv[0]; <on> }; ## @starts; action all(n: Server) { work(n) }; foreach n in kv { all(n) }",
       "foreach n in [kv[0]] { <off>; [not healthy(n)] }; fail \"x\"",
       "probe quorum() -> bool { return kv.any(one -> healthy(one)) }; foreach n in kv { <restart>; require quorum(); fail \"x\" }",
       "foreach n in kv { <restart>; [quiet(n)]; require kv.count(one -> healthy(one)) == 2 }",
@@ -151,10 +156,7 @@ final class UpAgainTest {
   void aServerThatMayServeIsNotStoppedBeforeOneThatIsDown(String upgrade) throws IOException {
     store.breakStartOf("b");
     store.play(upgrade);
-    store.breakStartOf("a");
-    store.write("back.upg", "foreach n in kv { <restart>; [fine(n)] }");
-    assertEnds(store.upg("rollback", "--yes"), 3);
-    assertEquals(Set.of("b"), store.down());
+    assertEquals(Set.of("b"), downAfterFailed(ROLLING));
   }
 
   @ParameterizedTest
@@ -162,10 +164,7 @@ final class UpAgainTest {
       "action turn(n: Server, unused: int = 1) { <restart>; [fine(n)] }; foreach one in kv { turn(one) }"})
   void ofTwoNodesThatMayBeDownTheOneThatIsGoesFirst(String rollback) throws IOException {
     store.play("remote kv[1] in kv[1].home \"./kv stop\"; foreach n in kv { remote n \"false stop\" }");
-    store.breakStartOf("a");
-    store.write("back.upg", rollback);
-    assertEnds(store.upg("rollback", "--yes"), 3);
-    assertEquals(Set.of("a"), store.down());
+    assertEquals(Set.of("a"), downAfterFailed(rollback));
   }
 
   @ParameterizedTest
@@ -173,10 +172,49 @@ final class UpAgainTest {
       "foreach n in [kv[1]] { <stop>; [quiet(n)]; foreach other in [n, kv[0]] { <unpack>; require other == n } }"})
   void aStoppedServerGoesBeforeOneThatOnlyGotAnUnknownCommand(String upgrade) throws IOException {
     store.play(upgrade);
+    assertEquals(Set.of("a"), downAfterFailed(ROLLING));
+  }
+
+  /** The servers that are down after a rollback in which {@code a} can't start. */
+  private Set<String> downAfterFailed(String rollback) throws IOException {
     store.breakStartOf("a");
-    store.write("back.upg", "foreach n in kv { <restart>; [fine(n)] }");
+    store.write("back.upg", rollback);
     assertEnds(store.upg("rollback", "--yes"), 3);
-    assertEquals(Set.of("a"), store.down());
+    return store.down();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"xyzzy", "is_healthy", "ready", "serving"})
+  void noNameLetsARollbackRelyOnARequire(String name) throws IOException {
+    store.breakStartOf("b");
+    store.play(ROLLING);
+    store.write("back.upg",
+        "probe NAME(n: Server) -> bool { return state(n) >= 0 }; foreach n in kv { <restart>; require NAME(n) }"
+            .replace("NAME", name));
+    assertEnds(store.upg("rollback", "--yes", "--format", "json"), 3, "UPG9023", "`@gate node`");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"<stop>, healthy", "<restart>, marked"})
+  void aRollbackReliesOnARequireThatHasFailedOrIsAGate(String lastChange, String probe) throws IOException {
+    store.play("foreach n in kv { <restart>; [fine(n)]; if n == kv[1] { " + lastChange + "; fail \"x\" } }");
+    store.write("back.upg", "## @gate node; probe marked(n: Server) -> bool { return fine(n) }; "
+        + "foreach n in kv { <restart>; require " + probe + "(n) }");
+    assertEnds(store.upg("rollback", "--yes"), 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"with still(kv[0]) { " + ROLLING + " }",
+      "foreach n in kv { with still(kv[0]) { <restart>; [fine(n)] } }"})
+  void aScopeThatSeemsToStopAServerIsRefusedWithItsCure(String body) throws IOException {
+    store.play("foreach n in kv { <stop>; require n == kv[0]; <start>; [fine(n)] }");
+    Files.createSymbolicLink(store.root().resolve("a/pause-balancer"), Path.of("kv"));
+    var rollback = "scope still(n: Server) { enter { remote n in n.home \"./balancer stop\" }; leave { <add> } }; " + body;
+    store.write("back.upg", rollback);
+    assertEnds(store.upg("rollback", "--yes", "--format", "json"), 3, "UPG9023", "`./pause-balancer`");
+    store.write("back.upg", rollback.replace("./balancer stop", "./pause-balancer"));
+    assertEnds(store.upg("rollback", "--yes"), 0);
+    assertEquals(Set.of(), store.down());
   }
 
   @Test

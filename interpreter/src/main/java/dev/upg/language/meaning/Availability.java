@@ -2,7 +2,7 @@ package dev.upg.language.meaning;
 
 /**
  * What upg knows of one server, and the one rule for "up again": after a stop, something must start the server, and then a check must pass.
- * Neither counts alone. The less is known of the start, the more is required of the check.
+ * Neither counts alone. The less is known of the start, the more is required of the check. The constants are in the order of an outage.
  */
 public enum Availability {
   UP,
@@ -56,7 +56,7 @@ public enum Availability {
     return switch (change) {
       case NONE -> this;
       case MAY_STOP -> this == UP ? IN_DOUBT : this;
-      case MAY_STOP_OR_START -> this == STOPPED || this == DISRUPTED ? PERHAPS_STARTED : after(Transition.MAY_STOP);
+      case MAY_STOP_OR_START -> lacksStart() ? PERHAPS_STARTED : after(Transition.MAY_STOP);
       case STOPS -> STOPPED;
       case DISRUPTS -> this == STOPPED ? STOPPED : DISRUPTED;
       case STARTS -> isOutage() ? STARTED : IN_DOUBT;
@@ -73,6 +73,11 @@ public enum Availability {
       case DISRUPTED -> check.isAtLeast(Proof.GATE);
       case STOPPED -> check == Proof.LIBRARY_GATE;
     };
+  }
+
+  /** Whether the server has gone down, and has got nothing since that can start it. */
+  public boolean lacksStart() {
+    return this == STOPPED || this == DISRUPTED;
   }
 
   /** Whether the server is known to have gone down, and not to be back. */

@@ -28,12 +28,19 @@ public final class Changes {
   /** By function, the members of interfaces that it stands for. One of the library, or a re-exported one, lacks their marks. */
   private final Map<CheckedFunction, List<CheckedFunction>> members;
   private final Transitions transitions;
+  private final CommandTable table;
 
   public Changes(CheckedModule playbook) {
+    this(playbook, CommandTable.BUILT_IN);
+  }
+
+  /** With a table that has a project's patterns. */
+  public Changes(CheckedModule playbook, CommandTable table) {
+    this.table = table;
     members = playbook.reachableModules().stream().flatMap(CheckedModule::suppliedMembers)
         .collect(
             Collectors.groupingBy(Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
-    transitions = new Transitions(playbook);
+    transitions = new Transitions(playbook, table);
   }
 
   public Transitions transitions() {
@@ -68,7 +75,7 @@ public final class Changes {
     if (declared.equals(Optional.of(Kind.STOPS)) || isInLibrary) {
       return new ChangeMeaning(declared.orElse(Kind.HARMLESS), true, onServer);
     }
-    var guess = new ChangeMeaning(of(script, CommandTable.BUILT_IN), false, onServer);
+    var guess = new ChangeMeaning(of(script, table), false, onServer);
     return guess.takesDown() ? guess : new ChangeMeaning(declared.orElse(guess.kind()), false, onServer);
   }
 

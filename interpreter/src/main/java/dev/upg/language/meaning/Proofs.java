@@ -25,15 +25,22 @@ public final class Proofs {
   private Proofs() {}
 
   /** The most that a check can show: if the gates in its condition pass, and cover the server. */
-  public static Proof atBest(Statement check, Term condition) {
-    if (Checks.meaning(condition, true).suggestsUp()) {
-      for (var proof : List.of(Proof.LIBRARY_GATE, Proof.GATE)) {
-        if (condition.reaches(function -> of(function) == proof)) {
-          return proof;
-        }
-      }
-    }
-    return withoutGates(check, condition, true);
+  public static Proof atBest(Statement check, Term condition, boolean wanted) {
+    var ofGates = Checks.meaning(condition, wanted).suggestsUp() ? ofGates(condition) : Proof.NONE;
+    return ofGates == Proof.NONE ? withoutGates(check, condition, wanted) : ofGates;
+  }
+
+  /** What the best of the gates that this code calls can show. */
+  public static Proof ofGates(Term code) {
+    return Stream.of(Proof.LIBRARY_GATE, Proof.GATE).filter(proof -> code.reaches(function -> of(function) == proof))
+        .findFirst().orElse(Proof.NONE);
+  }
+
+  /** Whether a condition calls a gate, and has no alternative to it. */
+  public static boolean requiresGate(Term condition) {
+    return required(condition, true).anyMatch(part -> ofGates(part) != Proof.NONE && !toleratesSome(part)
+        && part.parts(inner -> !inner.calls(Proofs::isGate)).stream().noneMatch(
+            inner -> inner.node() instanceof Expression.Binary either && either.operator() == BinaryOperator.OR));
   }
 
   /** What a call of this function shows of the servers that it covers, if it passes. */

@@ -10,6 +10,7 @@ import dev.upg.language.library.Library;
 import dev.upg.language.meaning.Availability.Transition;
 import dev.upg.language.meaning.ChangeMeaning.Kind;
 import dev.upg.language.source.Span;
+import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
@@ -20,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 /** Decides what each change of one program does to its server's {@link Availability}. Marks add to the table of commands. Thread-safe. */
 public final class Transitions {
   private final CheckedModule playbook;
+  private final CommandTable table;
   private volatile @Nullable Boolean hasKnownStart;
 
-  Transitions(CheckedModule playbook) {
+  Transitions(CheckedModule playbook, CommandTable table) {
     this.playbook = playbook;
+    this.table = table;
   }
 
   /**
@@ -50,21 +53,36 @@ public final class Transitions {
     if (changes.stream().takeWhile(statement -> !leadsTo(statement, at)).anyMatch(Transitions::hasStart)) {
       return unmarked;
     }
-    if (starts(function) && (changes.isEmpty() || leadsTo(changes.getLast(), at))
-        && changes.stream().noneMatch(Transitions::hasStart)) {
+    if (starts(function) && changes.stream().noneMatch(Transitions::hasStart)
+        && around.stream().skip(around.indexOf(function)).noneMatch(inner -> hasChangeAfter(inner, at))) {
       return Transition.RESTARTS;
     }
     return disrupts(function) && unmarked != Transition.STOPS ? Transition.DISRUPTS : unmarked;
   }
 
   private Transition of(List<Invocation> programs) {
-    var table = CommandTable.BUILT_IN;
     var guess = new ChangeMeaning(Changes.of(programs, table), false).transition();
     if (guess == Transition.MAY_STOP_OR_START
         && (programs.stream().allMatch(program -> table.is(Trait.NEVER_STARTS, program)) || hasKnownStart())) {
       return Transition.MAY_STOP;
     }
     return guess;
+  }
+
+  /** What the changes of one call of the library amount to, for a reader that doesn't follow its body. */
+  public static Transition ofLibraryCall(Term call) {
+    var step = call.marks().step();
+    if (step.isPresent()) {
+      return switch (step.get()) {
+        case START -> Transition.RESTARTS;
+        case STOP -> Transition.STOPS;
+        default -> Transition.NONE;
+      };
+    }
+    if (call.reaches(Transitions::starts)) {
+      return Transition.RESTARTS;
+    }
+    return call.reaches(Transitions::disrupts) ? Transition.STOPS : Transition.NONE;
   }
 
   /** Whether upg recognizes a start in the program. If so, no unknown command is taken for one. */
@@ -88,13 +106,25 @@ public final class Transitions {
         || statement.reaches(called -> called.declaration().span().contains(change));
   }
 
+  /** Whether another change follows this one in a block of the user's function. */
+  private static boolean hasChangeAfter(CheckedFunction function, Span change) {
+    var code = Term.of(function.declaration(), function.module());
+    return !isInLibrary(code.node().span()) && Children.all(code.node(), Block.class).stream()
+        .map(block -> changes(block, code))
+        .anyMatch(all -> all.stream().anyMatch(one -> leadsTo(one, change)) && !leadsTo(all.getLast(), change));
+  }
+
   /** The statements of its body that make changes. */
   private static List<Term> changes(CheckedFunction function) {
     if (!(function.declaration() instanceof Declaration.Function declared)) {
       return List.of();
     }
     var code = Term.of(declared, function.module());
-    return declared.body().stream().flatMap(body -> body.statements().stream())
+    return declared.body().map(body -> changes(body, code)).orElse(List.of());
+  }
+
+  private static List<Term> changes(Block block, Term code) {
+    return block.statements().stream()
         .filter(statement -> Children.any(statement, part -> code.at(part).isChange())).map(code::at).toList();
   }
 

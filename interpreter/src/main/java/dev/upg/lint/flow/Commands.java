@@ -40,6 +40,10 @@ public final class Commands {
     this.table = table;
   }
 
+  Functions functions() {
+    return functions;
+  }
+
   public CommandTable table() {
     return table;
   }
@@ -140,12 +144,6 @@ public final class Commands {
   /** The changes that take a server down, whether or not it is healthy afterwards. */
   public List<Term> disruptions(Term term) {
     return changes(term).stream().filter(this::disrupts).toList();
-  }
-
-  /** Whether the server may still be down afterwards, apart from a restart by a command. */
-  boolean leavesDown(Term change) {
-    return (has(Trait.DISRUPTS, change) && has(Trait.STOPS, change)) || (unmarkedCallee(change).isEmpty()
-        && change.calls(function -> functions.summary(function).disrupts()));
   }
 
   boolean disrupts(Term change) {

@@ -16,6 +16,7 @@ import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.TemplatePart;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -167,21 +168,25 @@ record Coverage(Commands commands, CheckedModule module, Foreach loop, Optional<
   }
 
   private Optional<Flaw> unlessClusterWide(Term check, String reason, boolean certain) {
+    boolean isNamedSo = isClusterWide(check, Term::calledName);
+    return isNamedSo && isClusterWide(check, Wording::libraryName)
+        ? Optional.empty()
+        : Flaw.of(check, reason, "After the change, check `" + loop.variable().text()
+            + "` or all nodes. If this probe sees the whole cluster, mark it `## @gate`.",
+            certain && !isNamedSo && seesOneServer(check));
+  }
+
+  private boolean isClusterWide(Term check, Function<Term, String> name) {
     var parts = ownParts(check);
     var seen = parts.stream().flatMap(part -> commands.of(part).stream()).toList();
     // The rest of the probe may pick one server's field from an answer about the cluster, or the other way round.
     var words = parts.stream()
-        .map(part -> part.node() instanceof TemplatePart.Text text ? text.text() : part.calledName()).toList();
-    boolean wide = isMarked(parts, Marks::isClusterGate)
+        .map(part -> part.node() instanceof TemplatePart.Text text ? text.text() : name.apply(part)).toList();
+    return isMarked(parts, Marks::isClusterGate)
         || (!isMarked(parts, Marks::isNodeGate)
             && (seen.isEmpty() ? Stream.of(List.of("")) : seen.stream().map(Invocation::words))
                 .anyMatch(start -> commands.is(Trait.CLUSTER_WIDE,
                     new Invocation(Stream.concat(start.stream(), words.stream()).toList()))));
-    return wide
-        ? Optional.empty()
-        : Flaw.of(check, reason, "After the change, check `" + loop.variable().text()
-            + "` or all nodes. If this probe sees the whole cluster, mark it `## @gate`.",
-            certain && seesOneServer(check));
   }
 
   private boolean seesOneServer(Term check) {

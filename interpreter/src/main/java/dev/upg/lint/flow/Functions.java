@@ -9,6 +9,7 @@ import dev.upg.language.command.CommandTable;
 import dev.upg.language.command.CommandText;
 import dev.upg.language.meaning.Availability;
 import dev.upg.language.meaning.Bodies;
+import dev.upg.language.meaning.Changes;
 import dev.upg.language.meaning.Gate;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Children;
@@ -33,6 +34,7 @@ public final class Functions {
   private final Known library;
   private final Map<Node, List<Expression>> changes = new IdentityHashMap<>();
   private final Map<Expression, Effect> effects = new IdentityHashMap<>();
+  private final Map<CheckedModule, Changes> meanings = new IdentityHashMap<>();
   private final Commands commands;
   private final Map<Expression.RemoteCommand, CommandText> texts = new IdentityHashMap<>();
 
@@ -79,6 +81,10 @@ public final class Functions {
 
   public CommandText text(Expression.RemoteCommand command) {
     return texts.computeIfAbsent(command, CommandText::new);
+  }
+
+  Changes meanings(CheckedModule playbook) {
+    return meanings.computeIfAbsent(playbook, any -> new Changes(playbook, commands.table()));
   }
 
   public Commands commands() {

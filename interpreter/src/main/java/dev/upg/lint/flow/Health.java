@@ -21,8 +21,8 @@ public record Health(Expression down, Expression nodeOnly, Expression earlier, E
     return new Health(down == null ? by : down, nodeOnly, earlier, earlierNodeOnly, server);
   }
 
-  Health after(Availability.Transition change) {
-    return down == null ? this : new Health(down, nodeOnly, earlier, earlierNodeOnly, server.after(change));
+  Health with(Availability state) {
+    return new Health(down, nodeOnly, earlier, earlierNodeOnly, state);
   }
 
   Health passed(Gate gate) {
@@ -44,11 +44,9 @@ public record Health(Expression down, Expression nodeOnly, Expression earlier, E
     return new Health(null, null, either(earlier, down), either(earlierNodeOnly, nodeOnly), Availability.UP);
   }
 
-  /** A start on either path counts: the other may have found the server running. */
   Health join(Health other) {
-    boolean isOtherFurther = down == null || (server == Availability.STOPPED && other.down != null);
     return new Health(either(down, other.down), either(nodeOnly, other.nodeOnly), either(earlier, other.earlier),
-        either(earlierNodeOnly, other.earlierNodeOnly), isOtherFurther ? other.server : server);
+        either(earlierNodeOnly, other.earlierNodeOnly), ServerPaths.either(server, other.server));
   }
 
   private static Expression either(Expression one, Expression other) {

@@ -6,10 +6,10 @@ import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.Invocation;
 import dev.upg.language.meaning.Availability;
 import dev.upg.language.meaning.Availability.Proof;
-import dev.upg.language.meaning.Availability.Transition;
 import dev.upg.language.meaning.Bodies;
 import dev.upg.language.meaning.Checks;
 import dev.upg.language.meaning.Gate;
+import dev.upg.language.meaning.Proofs;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.meaning.Tolerance;
 import dev.upg.language.source.Span;
@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** What goes down, and which gates find it healthy again. What happens in the user's own functions is attributed to the outermost call. */
 public final class HealthPaths implements Paths<Health> {
@@ -43,6 +44,8 @@ public final class HealthPaths implements Paths<Health> {
   private final Map<String, Expression> starts = new HashMap<>();
   private final Map<String, Set<Span>> blocksByCondition = new HashMap<>();
   private Term function;
+  /** Lazy, because only the rounds of a loop need it. */
+  private Supplier<ServerPaths> server;
   /** In a `leave` block, an unknown command is taken to restore a setting. */
   private boolean restoring;
   private Optional<Expression> outerCall = Optional.empty();
@@ -59,6 +62,7 @@ public final class HealthPaths implements Paths<Health> {
     this.counts = counts;
     this.rounds = rounds;
     this.function = Term.of(module.unit(), module);
+    this.server = () -> ServerPaths.of(functions, module);
   }
 
   /** What an earlier round left down, by the change that takes the next server down. */
@@ -81,9 +85,9 @@ public final class HealthPaths implements Paths<Health> {
       now = effect(change, now);
     }
     return switch (step) {
-      case WaitUntil wait -> checked(wait.condition(), true, now);
-      case Statement.Ensure ensure -> checked(ensure.condition(), true, now);
-      case Statement.Require require -> checked(require.condition(), true, now);
+      case WaitUntil wait -> checked(wait, wait.condition(), true, now);
+      case Statement.Ensure ensure -> checked(ensure, ensure.condition(), true, now);
+      case Statement.Require require -> checked(require, require.condition(), true, now);
       case Statement.Evaluate probe when changes.isEmpty() && isUsers() -> effect(probe.expression(), now);
       case Statement.Let let when changes.isEmpty() && commands.has(Trait.CHECKS, function.at(let.value())) ->
         effect(let.value(), now);
@@ -115,7 +119,7 @@ public final class HealthPaths implements Paths<Health> {
     var other = (holds ? branch.otherwise() : Optional.of(branch.then())).map(Block::statements).orElse(List.of());
     boolean isCheck = other.stream().anyMatch(Statement.Fail.class::isInstance)
         || Checks.gate(function.at(condition), !holds) == Gate.NONE;
-    return Optional.of(isUsers() && isCheck ? checked(condition, holds, before) : before);
+    return Optional.of(isUsers() && isCheck ? checked(branch, condition, holds, before) : before);
   }
 
   @Override
@@ -126,7 +130,7 @@ public final class HealthPaths implements Paths<Health> {
     for (var call : with.scopes().reversed()) {
       var scope = function.at(call).callee();
       if (scope.isPresent() && scope.get().node() instanceof Declaration.Scope declared) {
-        now = inside(scope.get().at(declared.leave()), outerCall.orElse(call), now);
+        now = inside(function.at(call), scope.get().at(declared.leave()), outerCall.orElse(call), now);
       }
     }
     restoring = wasRestoring;
@@ -143,44 +147,40 @@ public final class HealthPaths implements Paths<Health> {
     return !function.module().isLibrary();
   }
 
-  Health checked(Expression condition, boolean wanted, Health before) {
+  Health checked(Statement statement, Expression condition, boolean wanted, Health before) {
     var check = function.at(condition);
     // A flawed check of the cluster lends nothing to a sound one of the node.
     if (readsMarks() && wanted && condition instanceof Expression.Binary both
         && both.operator() == BinaryOperator.AND) {
-      return checked(both.right(), true, checked(both.left(), true, before));
+      return checked(statement, both.right(), true, checked(statement, both.left(), true, before));
     }
     if (before.equals(Health.WHOLE)) {
       return before;
     }
     // An inverted gate is judged too, so that no later step relies on it.
     boolean isInverted = readsMarks() && Tolerance.of(check, wanted) == Tolerance.INVERTED;
-    return passed(isInverted ? Gate.CLUSTER : Checks.gate(check, wanted), check, wanted, before);
+    return passed(isInverted ? Gate.CLUSTER : Checks.gate(check, wanted), check, wanted,
+        () -> Proofs.atBest(statement, check, wanted), before);
   }
 
-  private Health passed(Gate gate, Term check, boolean wanted, Health before) {
+  private Health passed(Gate gate, Term check, boolean wanted, Supplier<Proof> proof, Health before) {
     if (gate == Gate.NONE || rounds.isEmpty()) {
       return before.passed(gate);
     }
     boolean isUp = before.down() == null
-        || (canShowUp(check, before.server()) && rounds.get().clears(check, wanted, before.down(), false));
+        || (rounds.get().clears(check, wanted, before.down(), false)
+            && rounds.get().suffices(check, proof, before.down(), before.server()));
     return before.passed(isUp ? gate : Gate.NONE,
         before.earlier() == null || rounds.get().clears(check, wanted, before.earlier(), true) ? gate : Gate.NONE);
   }
 
-  /** Lint has judged the form of the check already, so each counts as much as a wait. */
-  private static boolean canShowUp(Term check, Availability server) {
-    return server.isUpAfter(Proof.WAIT) || (server.isUpAfter(Proof.LIBRARY_GATE)
-        && check.reaches(called -> called.module().isLibrary() && called.marks().checksHealth()));
-  }
-
   /** Follows the stops and starts of the round's server. A supervisor may start it too, so nothing certain depends on this. */
-  private Health changed(Term change, Expression site, Supplier<Transition> classify, Health before) {
+  private Health changed(Term change, Expression site, UnaryOperator<Availability> after, Health before) {
     if (!readsMarks() || !isUsers() || !change.isChange() || before.down() == null) {
       return before;
     }
-    var transition = classify.get();
-    return transition == Transition.STOPS && !counts(change, site) ? before : before.after(transition);
+    var state = after.apply(before.server());
+    return state.lacksStart() && !counts(change, site) ? before : before.with(state);
   }
 
   private Health effect(Expression effect, Health before) {
@@ -188,7 +188,7 @@ public final class HealthPaths implements Paths<Health> {
     var site = outerCall.orElse(effect);
     var callee = commands.unmarkedCallee(term);
     if (callee.isPresent()) {
-      return inside(callee.get(), site, before);
+      return inside(term, callee.get(), site, before);
     }
     var programs = commands.of(term);
     if (!programs.isEmpty()) {
@@ -206,17 +206,23 @@ public final class HealthPaths implements Paths<Health> {
         starts.putIfAbsent(Mark.Step.START.word(), site);
       }
     }
-    now = changed(term, site, () -> new StopsAndStarts(functions).ofCall(term), now);
+    now = changed(term, site, state -> server.get().completed(term, state), now);
     if (step.isPresent() && step.get() != Mark.Step.CHECK) {
       now = stepped(step.get(), term, now);
     } else if (!summary.disrupts()) {
       boolean completes = !term.isChange() && term
           .calls(called -> called.declaration() instanceof Declaration.Function probe && probe.result().isEmpty());
       var gate = completes ? Checks.gate(term, true) : summary.gate();
-      now = readsMarks() ? passed(gate, term, true, now) : now.passed(gate);
+      now = readsMarks() ? passed(gate, term, true, () -> proofOf(term), now) : now.passed(gate);
     }
     onFailure = now;
     return now;
+  }
+
+  /** What a call shows that ends with a check. */
+  private static Proof proofOf(Term call) {
+    var ofGates = Proofs.ofGates(call);
+    return ofGates == Proof.NONE ? Proof.WEAK : ofGates;
   }
 
   /** A start needs a check after it. A verification relies on the check that it {@code @needs}, and other steps check nothing. */
@@ -234,13 +240,16 @@ public final class HealthPaths implements Paths<Health> {
     return rounds.filter(Rounds::readsMarks).isPresent();
   }
 
-  private Health inside(Term callee, Expression site, Health before) {
+  private Health inside(Term call, Term callee, Expression site, Health before) {
     var caller = function;
     var callersCall = outerCall;
+    var callersServer = server;
+    server = () -> callersServer.get().inside(call, callee);
     function = callee;
     outerCall = Optional.of(site);
     var ends = follow(Bodies.statements(callee.node()), before);
     function = caller;
+    server = callersServer;
     outerCall = callersCall;
     onFailure = ends.failed().orElse(before);
     return ends.completed().reduce(Health::join).orElse(Health.WHOLE);
@@ -251,7 +260,9 @@ public final class HealthPaths implements Paths<Health> {
     boolean canFail = isUsers() && script.node() instanceof Expression.RemoteCommand command
         && command.accept().isEmpty();
     var now = before;
-    for (var program : programs) {
+    for (int i = 0; i < programs.size(); i++) {
+      var program = programs.get(i);
+      var sent = programs.subList(0, i + 1);
       var stop = starts.get(program.text());
       if (changes
           && (commands.is(Trait.DISRUPTS, program)
@@ -262,12 +273,13 @@ public final class HealthPaths implements Paths<Health> {
       } else if (stop != null && isUsers() && counts(script, site)) {
         now = now.disrupted(stop);
       }
-      now = changed(script, site, () -> rounds.orElseThrow().transition(program), now);
+      now = changed(script, site, state -> server.get().sent(script, sent, state), now);
       onFailure = onFailure.join(now);
       // A probe whose result isn't used is there for its exit status, unless it only prints.
       if (canFail && (commands.is(Trait.CHECKS, program) || program.isPolled()
           || (!changes && !commands.is(Trait.PRINTS, program)))) {
-        now = passed(commands.is(Trait.CLUSTER_WIDE, program) ? Gate.CLUSTER : Gate.NODE, script, true, now);
+        now = passed(commands.is(Trait.CLUSTER_WIDE, program) ? Gate.CLUSTER : Gate.NODE, script, true,
+            () -> Proof.WEAK, now);
       }
     }
     return now;

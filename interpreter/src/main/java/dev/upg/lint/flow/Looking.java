@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -71,7 +72,8 @@ public final class Looking implements Paths<Boolean> {
 
   private boolean looks(Expression condition) {
     var term = Term.of(condition, module);
-    if (!module.isLibrary() && (toleratesDown(term) || isOnlyAboutHosts(term))) {
+    if (!module.isLibrary() && (toleratesDown(term) || isOnlyAboutHosts(term, Term::calledName)
+        || isOnlyAboutHosts(term, Wording::libraryName))) {
       return false;
     }
     return functions.effect(condition, module) != Effect.PURE || Children.any(condition,
@@ -95,9 +97,9 @@ public final class Looking implements Paths<Boolean> {
   }
 
   /** Disk space, files and versions say nothing about health, unless every server must tell its version. */
-  private boolean isOnlyAboutHosts(Term test) {
+  private boolean isOnlyAboutHosts(Term test, Function<Term, String> name) {
     Predicate<Term> isAboutHost = part -> {
-      var text = part.calledName() + functions.commands().of(part).stream().map(Invocation::text).toList();
+      var text = name.apply(part) + functions.commands().of(part).stream().map(Invocation::text).toList();
       return Vocabulary.HOST.names(text) && !Vocabulary.UP.names(text.replace("running_", ""))
           && !part.marks().checksHealth()
           && !part.calls("version") && !(test.calls("all") && text.contains("version"));
@@ -105,7 +107,8 @@ public final class Looking implements Paths<Boolean> {
     return test.parts(isAboutHost.negate()
         .and(part -> !(part.node() instanceof Expression.NameUse) || !(part.declaration() instanceof Foreach)))
         .stream().filter(Conditions::isRequest).allMatch(isAboutHost) && test.parts().stream().anyMatch(isAboutHost)
-        && test.parts().stream().noneMatch(part -> Vocabulary.UP.names(part.calledName().replace("running_", "")));
+        && test.parts().stream().noneMatch(part -> part.marks().checksHealth()
+            || Vocabulary.UP.names(name.apply(part).replace("running_", "")));
   }
 
   private boolean effect(Term change, boolean looked) {

@@ -3,7 +3,7 @@ package dev.upg.lint.flow;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.command.Invocation;
 import dev.upg.language.meaning.Availability;
-import dev.upg.language.meaning.Availability.Transition;
+import dev.upg.language.meaning.Availability.Proof;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Two rounds of a loop: what the first one leaves down, and what the second one takes down then. */
 public final class Rounds {
@@ -60,7 +61,7 @@ public final class Rounds {
       left = end;
       var start = end.nextRound();
       for (var outer : around) {
-        start = outer instanceof Statement.Guard guard ? paths.checked(guard.condition(), true, start) : start;
+        start = outer instanceof Statement.Guard guard ? paths.checked(guard, guard.condition(), true, start) : start;
       }
       paths.follow(body, start);
     });
@@ -86,13 +87,27 @@ public final class Rounds {
     return Optional.ofNullable(flaws.get(change));
   }
 
-  /** An unknown command may be the start only in a loop that has no known one. */
-  Transition transition(Invocation program) {
-    var transitions = new StopsAndStarts(functions);
-    var change = transitions.of(program);
-    return change == Transition.MAY_STOP_OR_START && transitions.starts(Term.of(loop, module))
-        ? Transition.MAY_STOP
-        : change;
+  /** Whether a check is strong enough for the state in which a change has left its server. */
+  boolean suffices(Term check, Supplier<Proof> proof, Expression change, Availability server) {
+    if (server == Availability.STOPPED) {
+      // It may be stopped for good. Then the library's check of the remaining servers is all that the next round needs.
+      return server.isUpAfter(proof.get())
+          || check.reaches(called -> called.module().isLibrary() && called.marks().checksHealth());
+    }
+    if (doubt != Doubt.CHECKS || !server.isOutage() || server.isUpAfter(proof.get())) {
+      return true;
+    }
+    flaws.putIfAbsent(change, tooWeak(check.node().span(), server));
+    return false;
+  }
+
+  private static Flaw tooWeak(Span check, Availability server) {
+    if (server == Availability.STARTED) {
+      return new Flaw(check, "doesn't show that the server is running",
+          "Use a `wait until` that only a running server passes, or mark the probe `## @gate`.", Doubt.CHECKS);
+    }
+    return new Flaw(check, "no known start comes before this check",
+        "If an action here starts or restarts the server, mark it `## @starts`.", Doubt.CHECKS);
   }
 
   boolean concerns(Term change) {

@@ -4,7 +4,7 @@ import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.Mark;
 import dev.upg.language.command.CommandTable.Trait;
-import dev.upg.language.command.Invocation;
+import dev.upg.language.meaning.Availability;
 import dev.upg.language.meaning.Bodies;
 import dev.upg.language.meaning.LoopActions;
 import dev.upg.language.meaning.Term;
@@ -237,14 +237,15 @@ public final class Trace {
     }
     var programs = commands.of(term);
     return switch (step) {
-      case STOP -> commands.leavesDown(term) || programs.stream().anyMatch(commands::isUnknown);
+      case STOP -> (commands.unmarkedCallee(term).isEmpty()
+          && ServerPaths.of(commands.functions(), playbook).completed(term, Availability.UP).lacksStart())
+          || programs.stream().anyMatch(commands::isUnknown);
       case START -> programs.isEmpty()
           ? (term.marks().has(Mark.Kind.DISRUPTS) && term.callee().isEmpty())
               || term.reaches(function -> function.marks().has(Mark.Kind.STARTS))
           : programs.stream().anyMatch(commands::mayStart);
       case DRAIN -> commands.drains(term);
-      case HAND_OVER ->
-        Vocabulary.HAND_OVER.names(term.calledName() + programs.stream().map(Invocation::text).toList());
+      case HAND_OVER -> Vocabulary.HAND_OVER.names(Wording.of(programs));
       default -> false;
     };
   }

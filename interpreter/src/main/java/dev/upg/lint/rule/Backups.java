@@ -11,6 +11,7 @@ import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.lint.Place;
 import dev.upg.lint.flow.Trace;
+import dev.upg.lint.flow.Wording;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Set;
@@ -90,7 +91,7 @@ final class Backups {
       var term = event.term();
       boolean asks = term.node() instanceof Statement.Require || term.node() instanceof Statement.Confirm;
       if (event.is(Mark.Step.BACKUP)
-          || (asks && change == null && Vocabulary.BACKUP.names(term.node().span().text()))) {
+          || (asks && change == null && Vocabulary.BACKUP.names(Wording.of(term)))) {
         return;
       }
       var before = commands.of(term).stream().takeWhile(one -> !table.is(Trait.BACKS_UP, one)).toList();

@@ -14,6 +14,7 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Nodes;
+import dev.upg.lint.flow.Wording;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -49,11 +50,12 @@ final class BatchTooLarge {
   /** {@code call} is where to report a loop of another file. */
   private static void check(Term term, Optional<Span> call, Place at) {
     var loop = (Foreach) term.node();
-    if (loop.sizes().isEmpty() || loop.spreadBy().filter(key -> Vocabulary.SHARD.names(key.span().text())).isPresent()
+    if (loop.sizes().isEmpty()
+        || loop.spreadBy().filter(key -> Vocabulary.SHARD.names(Wording.of(term.at(key).byDefault()))).isPresent()
         || loop.apartBy().filter(list -> !list.span().text().matches("\\[\\w+\\.(name|host)]") && !isDomain(list)
             && (term.at(list).isAbout(loop) || list.span().text().matches("(?s)\\[.+]"))).isPresent()
         || isByShard(term, call, at) || loop.groupBy().filter(key -> !SHARES_DATA.matcher(key.span().text()).matches()
-            && Leadership.of(term.at(key)) == 0 && term.at(key).isAbout(loop)).isPresent()) {
+            && Leadership.NAMED.of(term.at(key)) == 0 && term.at(key).isAbout(loop)).isPresent()) {
       return;
     }
     var nodes = Nodes.traced(loop, term)
@@ -126,7 +128,7 @@ final class BatchTooLarge {
           .certain(false);
     } else if (trace.events().stream().anyMatch(event -> trace.marks(event, Mark.Kind.SHARDED).findAny().isPresent())
         || loop.orderBy().filter(BatchTooLarge::isDomain).isPresent()
-        || (nodes.filters().stream().allMatch(filter -> Leadership.of(filter) == 0)
+        || (nodes.filters().stream().allMatch(filter -> Leadership.KNOWN.of(filter) == 0)
             && !Vocabulary.FOLLOWER.names(nodes.group().name().text())
             && nodes.group().variables().stream().anyMatch(one -> Vocabulary.SHARD.names(one.name().text())))) {
       at.report("This batch can take down several replicas of the same data",

@@ -14,6 +14,7 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.flow.Commands;
 import dev.upg.lint.flow.Trace;
+import dev.upg.lint.flow.Wording;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -115,7 +116,8 @@ final class DestroysData {
   /** One question for all nodes must name the deletion. */
   private static boolean isConfirmed(Trace.Event event, Trace trace) {
     return trace.before(event).anyMatch(earlier -> earlier.term().node() instanceof Statement.Confirm confirm
-        && (isInSameRound(event, earlier) || Vocabulary.DELETION.names(earlier.term().at(confirm.message()).text())));
+        && (isInSameRound(event, earlier)
+            || Vocabulary.DELETION.names(Wording.known(earlier.term().at(confirm.message()).text()))));
   }
 
   private static boolean isRestored(Trace.Event event, Trace trace, Commands commands) {

@@ -50,7 +50,7 @@ final class UnusedName {
     // Other files may use a module's public names.
     Stream.concat(unit.declarations().stream(), unit.groups().stream())
         .filter(one -> at.program().isPresent() || one.name().text().startsWith("_"))
-        .filter(one -> !uses.all.contains(one.name().text()) && !isStatus(one, at) && !repeatsCheck(one, at))
+        .filter(one -> !uses.all.contains(one.name().text()) && !isCalledAtEnd(one, at) && !repeatsCheck(one, at))
         .forEach(one -> report(one.name(), kind(one), List.of(), at));
     var unused = new LinkedHashMap<Name, List<Edit>>();
     unit.declarations().forEach(declaration -> unused.putAll(uses.unusedIn(declaration)));
@@ -62,7 +62,7 @@ final class UnusedName {
   }
 
   /** upg itself calls such a probe. */
-  private static boolean isStatus(Declaration declaration, Place at) {
+  private static boolean isCalledAtEnd(Declaration declaration, Place at) {
     return at.module().function(declaration.name().text()).filter(function -> function.marks().isCalledAtEnd())
         .isPresent();
   }

@@ -102,7 +102,7 @@ public final class ClosingChecks {
   }
 
   static Proof proof(Statement check, Frame frame) {
-    return Proofs.atBest(check, Term.of(condition(check).orElseThrow(), frame.module()));
+    return Proofs.atBest(check, Term.of(condition(check).orElseThrow(), frame.module()), true);
   }
 
   private static Stream<Expression> conditions(List<Statement> checks) {
@@ -117,9 +117,9 @@ public final class ClosingChecks {
         .isPresent();
   }
 
-  /** Whether such a check is known to ask for health, or waits, as one does for a server and not for a file. */
+  /** Whether such a check needs a gate to pass, or waits, as one does for a server and not for a file. */
   static boolean isOfHealth(Statement check, Frame frame) {
-    return Proofs.waits(check) || frame.meaning(condition(check).orElseThrow(), true) == CheckMeaning.HEALTHY;
+    return Proofs.waits(check) || Proofs.requiresGate(Term.of(condition(check).orElseThrow(), frame.module()));
   }
 
   /** The last ones that follow a change. Those before the first change are preconditions, and a stop or a start outdates those before it. */

@@ -18,7 +18,7 @@ public record Outage(String node, Set<String> items, Availability state, Place c
 
   /** Whether a check has passed, which would count if upg knew of a start before it. */
   public boolean lacksOnlyStart() {
-    return mayServe && (state == Availability.STOPPED || state == Availability.DISRUPTED);
+    return mayServe && state.lacksStart();
   }
 
   /** Whether a statement there can be about this server, and isn't about another of its node. */

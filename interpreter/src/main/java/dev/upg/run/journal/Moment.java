@@ -1,5 +1,6 @@
 package dev.upg.run.journal;
 
+import dev.upg.language.meaning.Availability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -70,6 +71,17 @@ public sealed interface Moment extends Entry.Unplaced {
   /** A value that outlasts a resume. A later one with the same key replaces it. */
   record Noted(Instant at, String key, String value) implements Moment {}
 
+  /**
+   * How far a rollback has brought a node that may be down. A later one for the node replaces it.
+   *
+   * @param hasFailed whether its turn has failed since
+   * @param server empty while the server is as the undone run has left it
+   */
+  record Recovery(Instant at, String node, Progress progress, boolean hasFailed,
+      Optional<Availability> server) implements Moment {
+    public enum Progress { UNTOUCHED, CHANGED, UP }
+  }
+
   /** The argument of {@code --window}, as typed. */
   record Window(Instant at, String hours) implements Moment {}
 
@@ -89,6 +101,22 @@ public sealed interface Moment extends Entry.Unplaced {
     @Override
     public List<Object> subject() {
       return List.of(node, name);
+    }
+  }
+
+  /** In a rollback, a node has failed a closing check that others pass. The loop begins at this offset of the file. */
+  record FailedCheck(Instant at, String node, String file, int offset) implements Once {
+    @Override
+    public List<Object> subject() {
+      return List.of(node, file, offset);
+    }
+  }
+
+  /** In a rollback, an {@code @interlock} function has decided about a node. */
+  record Interlocked(Instant at, String node) implements Once {
+    @Override
+    public List<Object> subject() {
+      return List.of(node);
     }
   }
 

@@ -7,12 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.Stream;
 
-/** What the library remembers of a server beyond one call, such as its process. It outlasts a resume. Thread-safe. */
+/** What the library or a rollback remembers of a server beyond one call, such as its process. It outlasts a resume. Thread-safe. */
 public final class Notes {
 
   private final Map<String, Note> notes = new ConcurrentHashMap<>();
   private final Set<Subject> recorded = ConcurrentHashMap.newKeySet();
+  private final Map<String, Moment.Recovery> recoveries = new ConcurrentHashMap<>();
+  private final Set<String> failingNodes = new CopyOnWriteArraySet<>();
   private volatile Optional<Notes> leader = Optional.empty();
 
   /** A value, and whether an earlier process of the run wrote it. */
@@ -34,23 +38,47 @@ public final class Notes {
     if (entry instanceof Moment.Noted note) {
       notes.put(note.key(), new Note(note.value(), true));
     } else if (entry instanceof Moment.Once moment) {
-      recorded.add(Subject.of(moment));
+      add(moment);
+    } else if (entry instanceof Moment.Recovery recovery) {
+      recoveries.put(recovery.node(), recovery);
+    }
+  }
+
+  private void add(Moment.Once moment) {
+    recorded.add(Subject.of(moment));
+    if (moment instanceof Moment.FailedCheck check) {
+      failingNodes.add(check.node());
     }
   }
 
   /** Records the moment unless the run has one about its subject, and returns whether it did. */
   public synchronized boolean once(Moment.Once moment, Ledger ledger) {
-    var subject = Subject.of(moment);
-    if (has(subject)) {
+    if (has(moment)) {
       return false;
     }
-    recorded.add(subject);
+    add(moment);
     ledger.write(now -> moment);
     return true;
   }
 
-  private boolean has(Subject subject) {
-    return recorded.contains(subject) || leader.filter(others -> others.has(subject)).isPresent();
+  /** Whether the run has a moment about the subject of this one. */
+  public boolean has(Moment.Once moment) {
+    return recorded.contains(Subject.of(moment)) || leader.filter(others -> others.has(moment)).isPresent();
+  }
+
+  /** The nodes that have a {@link Moment.FailedCheck}, the earliest first. */
+  public List<String> failingNodes() {
+    return Stream.concat(leader.stream().flatMap(others -> others.failingNodes().stream()), failingNodes.stream())
+        .distinct().toList();
+  }
+
+  public Optional<Moment.Recovery> recovery(String node) {
+    return Optional.ofNullable(recoveries.get(node)).or(() -> leader.flatMap(others -> others.recovery(node)));
+  }
+
+  public void record(Moment.Recovery recovery, Ledger ledger) {
+    recoveries.put(recovery.node(), recovery);
+    ledger.write(now -> recovery);
   }
 
   /** A resume passes completed statements again, so a value that is already there stays as it is. */
