@@ -35,6 +35,7 @@ final class PackageNatives {
         call -> listing(call).map(ArchiveListing::topLevel).<Value>map(Value.Items::ofTexts).orElse(Value.NONE));
     natives.put("service._local_matches", PackageNatives::matches);
     natives.put("package.upload", PackageNatives::upload);
+    natives.put("package._upload", PackageNatives::upload);
     natives.put("pegasus_server._upload", PackageNatives::upload);
   }
 

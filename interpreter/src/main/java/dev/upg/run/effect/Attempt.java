@@ -16,6 +16,7 @@ final class Attempt {
   private final String node;
   private final HostAddress machine;
   private final boolean hasJob;
+  private final boolean isRepeatable;
   private final Runnable check;
   private final Consumer<Optional<String>> intend;
   private volatile Optional<String> job;
@@ -26,16 +27,22 @@ final class Attempt {
    * @param check runs before each job's intent, and throws if the change must not be sent now
    * @param intend writes the intent of the change with its job down, before the change is made
    */
-  Attempt(Ledger ledger, Place key, String node, HostAddress machine, boolean hasJob, Runnable check,
-      Consumer<Optional<String>> intend) {
+  Attempt(Ledger ledger, Place key, String node, HostAddress machine, boolean hasJob, boolean isRepeatable,
+      Runnable check, Consumer<Optional<String>> intend) {
     this.ledger = ledger;
     this.key = key;
     this.node = node;
     this.machine = machine;
     this.hasJob = hasJob;
+    this.isRepeatable = isRepeatable;
     this.check = check;
     this.intend = intend;
     this.job = begin(check);
+  }
+
+  /** Whether a resume runs it again without asking, if its result is lost. */
+  boolean isRepeatable() {
+    return isRepeatable;
   }
 
   private Optional<String> begin(Runnable beforeIntent) {

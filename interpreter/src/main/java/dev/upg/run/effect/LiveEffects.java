@@ -88,7 +88,8 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
       site.checkLast(effect, at);
     };
     var accept = effect.accept().stream().map(String::valueOf).toList();
-    var attempt = new Attempt(run.ledger(), key, node.name(), run.hosts().address(node), isCommand, check, job -> {
+    boolean reruns = onResume == OnResume.RERUN;
+    var attempt = new Attempt(run.ledger(), key, node.name(), run.hosts().address(node), isCommand, reruns, check, job -> {
       var meaning = site.meaning(at, effect::programs);
       if (meaning.kind() != ChangeMeaning.Kind.FINALIZES && site.finalizes()) {
         run.ledger().notes().once(new Moment.Finalizing(run.clock().now()), run.ledger());
