@@ -17,6 +17,10 @@ final class NoteNatives {
       natives.put(module + "._noted",
           call -> call.noted(call.text(0)).map(note -> Value.text(note.value())).orElse(Value.NONE));
     }
+    natives.put("service._note_masked", call -> {
+      call.note(call.text(0), call.maskedText(1));
+      return Value.NOTHING;
+    });
     natives.put("service._is_inherited",
         call -> Value.bool(call.noted(call.text(0)).filter(Notes.Note::isInherited).isPresent()));
     natives.put("service._is_first", call -> Value.bool(call.first(call.text(0), call.text(1)).equals(call.text(1))));

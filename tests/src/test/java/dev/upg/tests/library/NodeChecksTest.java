@@ -100,7 +100,9 @@ final class NodeChecksTest {
     Files.createDirectories(home.resolve("logs"));
     Files.createDirectories(home.resolve("elsewhere"));
     node.file("kv.conf", "logfile " + home + "/elsewhere/named.log");
-    node.file(log, "FATAL can't read the snapshot");
+    node.file(log, "ERROR of the previous process");
+    node.file("systemctl", Files.readString(home.resolve("systemctl"))
+        + "[ $1 != start ] || { echo \"FATAL can't read the snapshot\" >> " + log + "; exit 1; }");
     node.file("logs/kv-gc.log", "Pause Young");
     var failure = node.run("server.start()");
     assertTrue(failure.contains("ends with:\n(from " + home.resolve(log) + ")\nFATAL can't read the snapshot"),

@@ -33,7 +33,6 @@ final class ResumableStatements {
   private final Path home;
   private final Program program;
   private final ListJournal journal = new ListJournal();
-  private final String id = UUID.randomUUID().toString();
   private final List<String> output = new CopyOnWriteArrayList<>();
 
   ResumableStatements(Path home, String module, String statements) throws IOException {
@@ -60,7 +59,7 @@ final class ResumableStatements {
         } else if (event instanceof RunEvent.CommandOutput printed) {
           output.add(printed.line());
         }
-      }, operator, new Recording(journal, journal.history(), id, false)).execute();
+      }, operator, new Recording(journal, journal.history(), UUID.randomUUID().toString(), false)).execute();
     }
     return String.join("\n", shown);
   }
