@@ -190,7 +190,7 @@ class LastScreenTest extends CommandsInFolder {
   @Test
   void libraryFramesAreHiddenUnlessVerbose() throws IOException {
     var playbook = """
-        foreach node in kv { service.start(service.Service(node, "kv", "DIR", ["kv"], start_command: "echo bad config >&2; false")) }
+        foreach node in kv { service.start(service.Service(node, "kv", "DIR", ["kv"], start_command: "echo bad config >&2; exit 9")) }
         """;
     var out = play(terminal(), playbook);
     assertFalse(out.contains("stdlib/"), out);

@@ -49,6 +49,7 @@ class SystemdTest {
             cd "$(dirname "$0")"
             case $1 in
               show) echo LoadState=loaded; tr ' ' '\\n' < state ;;
+              cat) ;;
               *) echo "$*" >> calls; [ ! -e "after-$1" ] || cp "after-$1" state; [ ! -e "fails-$1" ] || { cat "fails-$1" >&2; exit 1; } ;;
             esac""");
   }
