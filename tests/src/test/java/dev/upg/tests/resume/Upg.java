@@ -37,6 +37,7 @@ import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.FrontEnd;
 import dev.upg.run.session.LaterRuns;
+import dev.upg.run.session.RollbackAdvice;
 import dev.upg.run.session.RolledBack;
 import dev.upg.run.session.RunRequest;
 import dev.upg.run.session.RunResult;
@@ -200,7 +201,7 @@ final class Upg {
       }
       run = run.readAgain();
     }
-    var refusal = own.isPresent() ? Optional.<String>empty() : Rollback.refusal(run.record());
+    var refusal = own.isPresent() ? Optional.<String>empty() : new RollbackAdvice(run.record(), store).refusal();
     if (refusal.isPresent()) {
       front.error(refusal.get());
       return Status.REFUSED;
