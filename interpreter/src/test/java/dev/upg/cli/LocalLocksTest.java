@@ -51,7 +51,7 @@ final class LocalLocksTest extends CommandsInFolder {
 
   @Test
   void theSameNodesAreLockedInAnySpelling() throws IOException {
-    assertEnds(start("copy", "hosts.ini", ini("n1 port=1\nn2 port=2")), Exit.HELD, "unfinished: n1");
+    assertEnds(start("copy", "hosts.ini", ini("n1 port=1\nn2 port=2")), Exit.HELD, "may be down: n1");
     assertEnds(start("yaml", "all.yml", "kv:\n  hosts:\n    n1: {port: 1, ansible_connection: local}\n"), Exit.HELD);
     assertEquals("n1:1", changes());
   }
@@ -106,6 +106,6 @@ final class LocalLocksTest extends CommandsInFolder {
   @Test
   void theLockOfADeletedCheckoutIsReplaced() throws IOException {
     Files.move(folder.resolve("first"), folder.resolve("trash"));
-    assertEnds(start("copy", "hosts.ini", ini("n1 port=1\nn2 port=2")), Exit.FINE, "unfinished: n1");
+    assertEnds(start("copy", "hosts.ini", ini("n1 port=1\nn2 port=2")), Exit.FINE, "may be down: n1");
   }
 }

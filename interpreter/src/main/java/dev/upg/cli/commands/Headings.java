@@ -25,7 +25,7 @@ final class Headings {
   private static final List<Section<String>> OF_OPTIONS = List.of(
       section("Disasters", "--for", "--points", "--only", "--list", "--seed", "--skip", "--jobs", "--after"),
       section("What to repeat", "--rerun", "--edited"),
-      section("Nodes and parameters", "--inventory", "--limit", "--group", "--set", "--set-file"),
+      section("Nodes and parameters", "--inventory", "--limit", "--to", "--group", "--set", "--set-file"),
       section("Prompts and failures", "--yes", "--approve", "--on-failure"),
       section("Overriding safety checks", "--accept-changes", "--accept", "--give-up", "--reason", "--take-over"),
       section("Maintenance window", "--window", "--node-time"),

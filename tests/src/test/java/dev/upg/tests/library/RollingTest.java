@@ -205,10 +205,10 @@ class RollingTest extends ToyServers {
   void rollbacksFindTheKeptFilesOfEachEarlierUpgrade() throws IOException {
     var session = new Session(folder);
     for (var version : List.of("1.0.1", "1.0.2")) {
-      assertEnds(install(version), 0);
+      assertEnds(install(version), FAILED, "Waiting");
     }
     assertEnds(session.run("rollback", "--yes"), 0, "running now  a, b, c: 1.0.1");
-    assertEnds(install("1.0.3"), 0);
+    assertEnds(install("1.0.3"), FAILED, "Waiting");
     assertEnds(session.run("rollback", "--yes", "--to", "1.0"), 0, "running now  a, b, c: 1.0\n");
   }
 

@@ -278,8 +278,9 @@ class ServiceTest {
     Files.writeString(home.resolve(".packages/current"), "again old-2\n");
     var statements = """
         let release = service.rollback([server], "1").with(undoes: "abc")
-        say server.check_rollback(release, version("2"), folder -> (probe host[0] in folder "cat version").stdout.version(), searches: %s)
-          .map(found -> found.code)
+        probe version_in(node: node, folder: path) -> version? { return (probe node in folder "cat version").stdout.version() }
+        let found = server.check_rollback(release, version("2"), folder -> version_in(host[0], folder), searches: %s)
+        say "[${found.map(one -> one.code).join(" ")}]"
         server.install(release)
         """;
     assertEquals(List.of("[other-files]"), run(statements.formatted(false)));
