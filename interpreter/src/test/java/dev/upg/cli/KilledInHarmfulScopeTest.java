@@ -215,6 +215,8 @@ final class KilledInHarmfulScopeTest extends CommandsInFolder {
     var events = result.out().lines().toList();
     assertTrue(events.get(0).contains("\"hint\"") && events.get(0).contains("Restored writes refused on kv-1"), result.out());
     assertTrue(events.get(1).contains("\"run-started\""), result.out());
+    assertTrue(events.stream().takeWhile(event -> !event.contains("\"run-resumed\""))
+        .anyMatch(event -> event.contains("\"scope-left\"")), result.out());
     assertEquals(1, events.stream().filter(event -> event.contains("\"run-ended\"")).count());
   }
 

@@ -62,7 +62,7 @@ public final class CommandLineRun {
     this.parts = parts;
     this.begun = begun;
     this.clock = clock;
-    var whole = RunDisplay.of(environment, options, clock);
+    var whole = RunDisplay.of(environment, options, clock, inputs.deferred);
     this.display = isOnlyHarmful() ? whole.preliminary() : whole;
     this.preparation = new Preparation(display.environment, options, parts, clock, display,
         compilation -> onlyRestores() || Approvals.areKnown(options.policy().approved(), compilation, display)

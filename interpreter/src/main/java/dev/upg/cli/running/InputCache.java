@@ -5,11 +5,14 @@ import dev.upg.inventory.Inventory;
 import dev.upg.inventory.vault.VaultKeys;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.run.event.RunEvent;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 
 /** The inputs that one command has read. It may prepare its run twice, but a pipe can be read only once, and a Vault password is typed once. */
@@ -17,6 +20,8 @@ public final class InputCache {
   final Map<List<String>, VaultKeys> keys = new HashMap<>();
   final Readings<InventorySource, Optional<Inventory>> inventories = new Readings<>();
   final Readings<Path, Map<String, Object>> settings = new Readings<>();
+  /** What its first session has yet to report. */
+  final Queue<RunEvent> deferred = new ConcurrentLinkedQueue<>();
 
   /** The runs that one rollback undoes may differ in each of these. */
   record InventorySource(List<Path> files, Path playbook, RunOptions.Access access) {}

@@ -34,6 +34,8 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** How a run shows itself: as text or as JSON. Both write the same log. */
 abstract sealed class RunDisplay {
@@ -48,8 +50,13 @@ abstract sealed class RunDisplay {
   }
 
   static RunDisplay of(Environment environment, RunOptions options, Clock clock) {
+    return of(environment, options, clock, new ConcurrentLinkedQueue<>());
+  }
+
+  /** @param deferred carries the events of the {@link #preliminary} work to the run that follows it */
+  static RunDisplay of(Environment environment, RunOptions options, Clock clock, Queue<RunEvent> deferred) {
     return options.policy().format() == Format.json
-        ? new Json(environment, options, clock)
+        ? new Json(environment, options, clock, deferred)
         : new Text(environment, options, clock);
   }
 
@@ -276,9 +283,11 @@ abstract sealed class RunDisplay {
   /** For machines: everything on stdout, one object a line. */
   private static final class Json extends RunDisplay {
     private final JsonEvents view;
+    private final Queue<RunEvent> deferred;
 
-    private Json(Environment environment, RunOptions options, Clock clock) {
+    private Json(Environment environment, RunOptions options, Clock clock, Queue<RunEvent> deferred) {
       super(environment, options, clock);
+      this.deferred = deferred;
       this.view = new JsonEvents(environment.out());
       view.limitedTo(options.limit());
     }
@@ -298,12 +307,13 @@ abstract sealed class RunDisplay {
       view.logIsIn(file);
     }
 
-    /** Only hints and diagnostics may precede {@code run-started}. */
+    /** Only hints and diagnostics may precede {@code run-started}, so the events follow it. */
     @Override
     void beforeRun(RunEvent event) {
-      if (event instanceof RunEvent.Said said) {
-        hint(said.text());
-      } else if (event instanceof RunEvent.ScopeLeft left && left.succeeded()) {
+      if (Run.isOfRestoring(event)) {
+        deferred.add(event);
+      }
+      if (event instanceof RunEvent.ScopeLeft left && left.succeeded()) {
         hint("Restored " + (left.text().isEmpty() ? left.scope() : left.text())
             + left.node().map(node -> " on " + node).orElse(""));
       }
@@ -311,7 +321,12 @@ abstract sealed class RunDisplay {
 
     @Override
     EventListener view() {
-      return view;
+      return event -> {
+        view.on(event);
+        while (event instanceof RunEvent.RunStarted && !deferred.isEmpty()) {
+          view.on(deferred.remove());
+        }
+      };
     }
   }
 }
