@@ -14,9 +14,10 @@ final class FindingsTest extends CommandsInFolder {
   private static final List<String> RECORDS = List.of("""
       "code":"no-room","node":"kv-1","text":"is full","advice":"Free it"}""", """
       "code":"no-room","node":"kv-2","text":"is full","advice":"Free it"}""", """
-      "code":"unlisted","text":"one is missing","advice":"Add:\\nkv-3 port=1"}""", """
-      "code":"unhealthy","text":"the login <hidden> fails",\
-      "advice":"If a named server is catching up, wait and try again. Otherwise check its log and its inventory entry"}""");
+      "code":"unlisted","text":"one is missing","advice":"Add:\\nkv-3 port=1"}""",
+      """
+          "code":"unhealthy","text":"the login <hidden> fails",\
+          "advice":"If a named server is catching up, wait and try again. Otherwise check its log and its inventory entry"}""");
 
   @BeforeEach
   void playbook() throws IOException {

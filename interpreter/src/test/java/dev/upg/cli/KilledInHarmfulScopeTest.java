@@ -183,7 +183,8 @@ final class KilledInHarmfulScopeTest extends CommandsInFolder {
         """);
     kill(RUN, 2);
     Files.delete(folder.resolve("a.upg"));
-    assertLeadsWith("Harmful, and still set: writes refused (on kv-2), writes refused (on kv-1)\n", "abort", Exit.REFUSED);
+    assertLeadsWith("Harmful, and still set: writes refused (on kv-2), writes refused (on kv-1)\n", "abort",
+        Exit.REFUSED);
     assertEquals("fence fence open open", changes());
   }
 
@@ -213,7 +214,8 @@ final class KilledInHarmfulScopeTest extends CommandsInFolder {
     var result = upg("resume --format json");
     assertEquals("", result.err());
     var events = result.out().lines().toList();
-    assertTrue(events.get(0).contains("\"hint\"") && events.get(0).contains("Restored writes refused on kv-1"), result.out());
+    assertTrue(events.get(0).contains("\"hint\"") && events.get(0).contains("Restored writes refused on kv-1"),
+        result.out());
     assertTrue(events.get(1).contains("\"run-started\""), result.out());
     assertTrue(events.stream().takeWhile(event -> !event.contains("\"run-resumed\""))
         .anyMatch(event -> event.contains("\"scope-left\"")), result.out());

@@ -101,7 +101,8 @@ final class RollbackChainTest {
 
   @Test
   void aPointOfNoReturnOnTheWayRefusesTheFirstStep() throws IOException {
-    session = store.checkout(root, "if version == core.version(\"2.0\") { report.no_rollback(servers[0], \"new format\") }");
+    session = store.checkout(root,
+        "if version == core.version(\"2.0\") { report.no_rollback(servers[0], \"new format\") }");
     upgrade("2.0");
     upgrade("3.0");
     assertEnds(session.run("rollback", "--yes", "--to", "1.0"), 2, "new format");
@@ -124,7 +125,8 @@ final class RollbackChainTest {
     var first = upgrade("2.0");
     store.start("2.5", "2.5", "2.5");
     upgrade("3.0");
-    assertEnds(session.run("rollback", "--yes", "--to", "1.0"), 2, "Other runs changed this cluster after run " + first);
+    assertEnds(session.run("rollback", "--yes", "--to", "1.0"), 2,
+        "Other runs changed this cluster after run " + first);
     assertEquals("2.5 2.5 2.5 on", store.state());
   }
 

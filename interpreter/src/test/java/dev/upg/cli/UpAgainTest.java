@@ -209,7 +209,8 @@ final class UpAgainTest {
   void aScopeThatSeemsToStopAServerIsRefusedWithItsCure(String body) throws IOException {
     store.play("foreach n in kv { <stop>; require n == kv[0]; <start>; [fine(n)] }");
     Files.createSymbolicLink(store.root().resolve("a/pause-balancer"), Path.of("kv"));
-    var rollback = "scope still(n: Server) { enter { remote n in n.home \"./balancer stop\" }; leave { <add> } }; " + body;
+    var rollback = "scope still(n: Server) { enter { remote n in n.home \"./balancer stop\" }; leave { <add> } }; "
+        + body;
     store.write("back.upg", rollback);
     assertEnds(store.upg("rollback", "--yes", "--format", "json"), 3, "UPG9023", "`./pause-balancer`");
     store.write("back.upg", rollback.replace("./balancer stop", "./pause-balancer"));

@@ -99,7 +99,8 @@ abstract class ContinueCommand extends Subcommand {
   private int execute(RunStore store, Map<String, String> given, Map<String, String> givenUp)
       throws IOException, EarlierRuns.Unavailable {
     if (!inventories.isEmpty() && !store.isShared()) {
-      return new LockSearch(environment, inventories, nodes.access(sshConfig)).report(store, policy.policy(environment).colour());
+      return new LockSearch(environment, inventories, nodes.access(sshConfig)).report(store,
+          policy.policy(environment).colour());
     }
     var runs = new EarlierRuns(store, found -> environment.activity().show("Reading run " + found.name()));
     Continuation continuation;
@@ -160,13 +161,15 @@ abstract class ContinueCommand extends Subcommand {
     var original = Continuation.of(new EarlierRuns(store).find(undone).folder(), true, true, false)
         .deciding(Entry.Edited.Choice.DEFAULT, continuation.allGivenUp());
     var facts = new AcceptedOptions(original.record()).factsDuring(continuation.record(), environment.directory());
-    return rollBack(store, continuation.isOnlyHarmful() ? original.onlyHarmful() : original, facts, given, (rollback, settings) -> {
-      var stored = options(store, facts(continuation), settings);
-      return rollback.continueWith(
-          rollback.original().then(rollback.options().rollingBack(stored.playbook(), stored.settings(), stored.limit(),
-              stored.givenUp(), stored.policy()), Optional.of(continuation)),
-          original, continuation);
-    });
+    return rollBack(store, continuation.isOnlyHarmful() ? original.onlyHarmful() : original, facts, given,
+        (rollback, settings) -> {
+          var stored = options(store, facts(continuation), settings);
+          return rollback.continueWith(
+              rollback.original()
+                  .then(rollback.options().rollingBack(stored.playbook(), stored.settings(), stored.limit(),
+                      stored.givenUp(), stored.policy()), Optional.of(continuation)),
+              original, continuation);
+        });
   }
 
   /** Prepares the run that is rolled back, with its secrets. The other parameters are the rollback's. */

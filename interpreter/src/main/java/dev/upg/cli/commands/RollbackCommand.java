@@ -68,7 +68,8 @@ final class RollbackCommand extends ContinueCommand {
     return isConfirmed.get()
         ? Exit.FINE
         : environment.refuse("Nothing to roll back: no recorded run has left " + (nodes.isEmpty() ? "a" : "a selected")
-            + " node on another version than " + goal.get() + ".\nupg: `upg runs" + store.option() + "` lists the runs.");
+            + " node on another version than " + goal.get() + ".\nupg: `upg runs" + store.option()
+            + "` lists the runs.");
   }
 
   private int undo(RunStore store, Continuation run, Map<String, String> given, List<String> nodes,

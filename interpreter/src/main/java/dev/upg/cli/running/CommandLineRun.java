@@ -80,7 +80,8 @@ public final class CommandLineRun {
       return new CommandLineRun(environment, options, parts, clock, continuation, planned, folder -> {}, inputs);
     }
     var output = new DetachedOutput(options.practice().isPresent());
-    return new CommandLineRun(output.in(environment), options, parts, clock, continuation, planned, output::begun, inputs);
+    return new CommandLineRun(output.in(environment), options, parts, clock, continuation, planned, output::begun,
+        inputs);
   }
 
   /** Another run of this process, with a display of its own. */

@@ -38,9 +38,10 @@ public record LockSearch(Environment environment, List<Path> inventories, RunOpt
       }
     }
     if (messages.isEmpty()) {
-      return environment.refuse("Found no lock of another directory's run on the nodes that responded.\n"
-          + "upg: A run in this directory remembers its inventory; remove `-i`.\n"
-          + "upg: For any other, repeat the command where it started, or with its `--store URL`.");
+      return environment.refuse("""
+          Found no lock of another directory's run on the nodes that responded.
+          upg: A run in this directory remembers its inventory; remove `-i`.
+          upg: For any other, repeat the command where it started, or with its `--store URL`.""");
     }
     environment.tell(messages, colour);
     return Exit.REFUSED;

@@ -95,7 +95,8 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
       display().tell(diagnostics.sorted());
       return Exit.REFUSED;
     }
-    Predicate<String> isSelected = node -> isPresent(node, run) && limit.map(names -> names.contains(node)).orElse(true);
+    Predicate<String> isSelected = node -> isPresent(node, run)
+        && limit.map(names -> names.contains(node)).orElse(true);
     if (request.goal().isPresent()) {
       var route = RollbackRoute.of(request.goal().get(), run.record(), store, isSelected);
       var refusal = route.refusal(request);
@@ -114,7 +115,8 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
   }
 
   /** @param steps all that the command has yet to take. The first is this run's */
-  private int batches(Continuation run, List<Step> steps, RollbackRequest request) throws IOException, InterruptedException {
+  private int batches(Continuation run, List<Step> steps, RollbackRequest request)
+      throws IOException, InterruptedException {
     var gone = RolledBack.left(run.record()).stream().filter(node -> !bound.addresses().containsKey(node)).toList();
     if (!gone.isEmpty()) {
       display().hint("warning: no longer in the inventory, and so not rolled back: " + Names.of(gone));
@@ -169,7 +171,8 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
 
   private List<ClusterStatus.Node> down(Continuation run) throws IOException {
     var left = left(run);
-    return LaterRuns.of(run.record(), store, Optional.empty()).down().stream().filter(node -> left.contains(node.name())).toList();
+    return LaterRuns.of(run.record(), store, Optional.empty()).down().stream()
+        .filter(node -> left.contains(node.name())).toList();
   }
 
   private int reportRest(Continuation run, Optional<String> goal) throws IOException {
@@ -226,7 +229,9 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
       return Exit.REFUSED;
     }
     request.isConfirmed().set(true);
-    var refusal = isForPeople ? Optional.of(new RollbackRefusal(again, outline.down())) : Optional.<RollbackRefusal>empty();
+    var refusal = isForPeople
+        ? Optional.of(new RollbackRefusal(again, outline.down()))
+        : Optional.<RollbackRefusal>empty();
     return rollback.run(own.get(), target, signals, store, Optional.empty(),
         Optional.of(undone(run, request.goal(), refusal)));
   }
@@ -277,7 +282,8 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
         .withDown(later.unchecked().stream().filter(bound.addresses()::containsKey).toList());
   }
 
-  private RolledBack undone(Continuation run, Optional<String> goal, Optional<RollbackRefusal> refusal) throws IOException {
+  private RolledBack undone(Continuation run, Optional<String> goal, Optional<RollbackRefusal> refusal)
+      throws IOException {
     var facts = StoredOptions.facts(options(), bound, target, store, environment());
     run.record().rollbackPlaybook().ifPresent(file -> facts.put(WayBack.PLAYBOOK, file));
     return new RolledBack(run, bound, environment().resolve(options().playbook()), facts,

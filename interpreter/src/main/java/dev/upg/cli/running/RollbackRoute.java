@@ -38,7 +38,8 @@ public record RollbackRoute(String version, VersionHistory history, VersionHisto
       if (request.setsParameters() && !step.nodes().stream().allMatch(node -> step.way().leadsTo(node, version))) {
         return Optional.of("`--set` would apply to each version on the way to " + version
             + ".\nupg: Roll back one run at a time, each with its own `--set`. Start with `"
-            + steps().getFirst().run().command("rollback") + "`, which returns " + steps().getFirst().way().text() + ".");
+            + steps().getFirst().run().command("rollback") + "`, which returns " + steps().getFirst().way().text()
+            + ".");
       }
     }
     return Optional.empty();

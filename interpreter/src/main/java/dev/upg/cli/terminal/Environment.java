@@ -61,7 +61,8 @@ public record Environment(PrintWriter out, PrintWriter err, Path directory, Func
 
   /** The same in another folder. */
   public Environment in(Path folder) {
-    return new Environment(out, err, folder, variable, outIsTerminal, errIsTerminal, unicode, size, person, in, activity);
+    return new Environment(out, err, folder, variable, outIsTerminal, errIsTerminal, unicode, size, person, in,
+        activity);
   }
 
   /** The same without messages on stderr, and with nobody to ask. */

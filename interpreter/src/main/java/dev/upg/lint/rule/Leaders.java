@@ -90,7 +90,8 @@ final class Leaders {
   static void playbook(Place at) {
     var nodes = at.trace().events().stream().filter(at.trace()::disrupts).flatMap(event -> event.node().stream())
         .filter(node -> node.module().equals(at.module()) && Leadership.NAMED.of(node) != 0).toList();
-    nodes.stream().filter(node -> Leadership.NAMED.of(node) < 0 && Leadership.NAMED.of(nodes.getFirst()) > 0).findFirst()
+    nodes.stream().filter(node -> Leadership.NAMED.of(node) < 0 && Leadership.NAMED.of(nodes.getFirst()) > 0)
+        .findFirst()
         .ifPresent(follower -> at.report(TITLE, nodes.getFirst().node().span(), "the leader goes down first",
             "Restart the followers, move the leadership, then restart the old leader.")
             .related(follower.node().span(), "its followers come later"));
@@ -108,7 +109,8 @@ final class Leaders {
 
   private static boolean mayHandOver(Trace.Event event, Leadership roles, Place at) {
     return at.trace().mayBe(event, Mark.Step.HAND_OVER)
-        || (event.step().isEmpty() && event.term().isChange() && Vocabulary.HAND_OVER.names(roles.nameOf(event.term())));
+        || (event.step().isEmpty() && event.term().isChange()
+            && Vocabulary.HAND_OVER.names(roles.nameOf(event.term())));
   }
 
   private static boolean needsOne(Trace.Event stop, Leadership roles, Place at) {
@@ -129,7 +131,8 @@ final class Leaders {
                 && mayHandOver(later, roles, at)))
         || (commands.has(Trait.HAS_PRIMARY, stop.term())
             && trace.events().stream().anyMatch(event -> Vocabulary.REPLICATION
-                .names(roles.nameOf(event.term()) + commands.of(event.term()).stream().map(Invocation::text).toList())));
+                .names(
+                    roles.nameOf(event.term()) + commands.of(event.term()).stream().map(Invocation::text).toList())));
   }
 
   /** Whether its node is picked as a follower, or for being down. */

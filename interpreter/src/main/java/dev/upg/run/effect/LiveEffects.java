@@ -89,18 +89,20 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     };
     var accept = effect.accept().stream().map(String::valueOf).toList();
     boolean reruns = onResume == OnResume.RERUN;
-    var attempt = new Attempt(run.ledger(), key, node.name(), run.hosts().address(node), isCommand, reruns, check, job -> {
-      var meaning = site.meaning(at, effect::programs);
-      if (meaning.kind() != ChangeMeaning.Kind.FINALIZES && site.finalizes()) {
-        run.ledger().notes().once(new Moment.Finalizing(run.clock().now()), run.ledger());
-      }
-      writeIntent(now -> new Entry.Intent(now, key, Optional.of(node.name()), request.what(),
-          at.file().name() + ":" + at.line(),
-          job, accept, effect.timeout().toMillis(), onResume.name().toLowerCase(Locale.ROOT), site.position().within(),
-          Lines.openingComment(run.reporter().hideSecrets(effect.text())), Optional.of(request.fingerprint()),
-          meaning, target.apply(key)),
-          key, node, site, at);
-    });
+    var attempt = new Attempt(run.ledger(), key, node.name(), run.hosts().address(node), isCommand, reruns, check,
+        job -> {
+          var meaning = site.meaning(at, effect::programs);
+          if (meaning.kind() != ChangeMeaning.Kind.FINALIZES && site.finalizes()) {
+            run.ledger().notes().once(new Moment.Finalizing(run.clock().now()), run.ledger());
+          }
+          writeIntent(now -> new Entry.Intent(now, key, Optional.of(node.name()), request.what(),
+              at.file().name() + ":" + at.line(),
+              job, accept, effect.timeout().toMillis(), onResume.name().toLowerCase(Locale.ROOT),
+              site.position().within(),
+              Lines.openingComment(run.reporter().hideSecrets(effect.text())), Optional.of(request.fingerprint()),
+              meaning, target.apply(key)),
+              key, node, site, at);
+        });
     try {
       var answer = send(effect, Optional.of(attempt), site, at);
       attempt.succeeded(effect.toRecord(answer));

@@ -185,7 +185,8 @@ public record DownNodes(Frame frame) {
     }
     var turns = frame.section().turns();
     var proof = proof(check,
-        turns.stream().anyMatch(turn -> hasFailedCheck(turn) && ClosingChecks.include(check, turn.loop(), frame)), frame);
+        turns.stream().anyMatch(turn -> hasFailedCheck(turn) && ClosingChecks.include(check, turn.loop(), frame)),
+        frame);
     var nodes = turns.isEmpty()
         ? all().stream().filter(node -> stateOf(node).is(Progress.CHANGED))
         : Stream.of(turns.getLast().node()).filter(node -> !stateOf(node).is(Progress.UNTOUCHED));

@@ -29,7 +29,8 @@ record SecondOutage(Frame frame) {
     }
     boolean isUnchecked = down.stream().anyMatch(node -> stateOf(node).is(Progress.CHANGED));
     if (isUnchecked) {
-      refusal = refusal.help("End each node's turn with a `wait until` for its health, or `require` a `@gate node` probe.")
+      refusal = refusal
+          .help("End each node's turn with a `wait until` for its health, or `require` a `@gate node` probe.")
           .help(
               "Mark a function `@starts` if upg doesn't recognize its start, or `@prepares` if it only uploads files.")
           .help("If the playbook stops all servers on purpose, mark the function that does so `@interlock`.");

@@ -120,7 +120,8 @@ record EditReview(Frame top, Questions questions, Ledger ledger, History history
     if (choice == Choice.DEFAULT && (isReplaced
         || (ledger.instructions().asksAboutEdits() && earlierChoice(first, request.apply(first)).isEmpty()))) {
       choice = questions
-          .answer("A command that completed on " + nodes + " has changed (" + LibrarySource.describe(first.where()) + "):\n  was: " + was
+          .answer("A command that completed on " + nodes + " has changed (" + LibrarySource.describe(first.where())
+              + "):\n  was: " + was
               + "\n  now: " + now + (was.equals(now) ? " (with other input or environment)" : "")
               + "\nRun the new command there? Finished nodes then start over, and others repeat the commands after it.")
           .map(yes -> yes ? Choice.RERUN : Choice.SKIP).orElse(Choice.DEFAULT);

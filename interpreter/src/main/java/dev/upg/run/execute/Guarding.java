@@ -158,6 +158,7 @@ final class Guarding implements Site.Guard {
           .map(at -> told.with(new Note("last held", TimeText.of(run.clock().since(at)) + " earlier")))
           .orElse(told), this));
     }
-    reporter.report(now -> new RunEvent.GuardBroken(now, id, frame.node(), condition, why, values, frame.isInLibrary()));
+    reporter
+        .report(now -> new RunEvent.GuardBroken(now, id, frame.node(), condition, why, values, frame.isInLibrary()));
   }
 }

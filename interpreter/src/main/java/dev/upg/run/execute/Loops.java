@@ -286,7 +286,7 @@ record Loops(RunServices run, Ledger ledger, NodeFailures nodeFailures, Turns tu
             .help(GIVEN_UP)
         : NodeFailures.together(failed);
     return Failure.of(diagnostic.with(new Note("batch", limit + " no room for another node while "
-            + (down.size() == 1 ? "this one" : "these") + " may be down")));
+        + (down.size() == 1 ? "this one" : "these") + " may be down")));
   }
 
   private long failuresAllowed(Foreach loop, Frame frame) {

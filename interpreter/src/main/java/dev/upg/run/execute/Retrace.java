@@ -129,7 +129,8 @@ final class Retrace implements Interpreter, Effects {
 
   @Override
   public Optional<Value> run(List<Statement> statements, Frame frame) {
-    var way = IntStream.range(0, statements.size()).filter(i -> goal.isPresent() && hasGoal(frame.position().statement(i)))
+    var way = IntStream.range(0, statements.size())
+        .filter(i -> goal.isPresent() && hasGoal(frame.position().statement(i)))
         .findFirst();
     boolean isKnown = way.isEmpty();
     for (int i = 0; i <= way.orElse(statements.size() - 1); i++) {

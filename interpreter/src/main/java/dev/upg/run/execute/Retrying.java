@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-
 /** Tries a statement again by itself, so many times on each node; then the person decides, or the run stops. */
 public final class Retrying implements FailurePolicy {
   private final int most;

@@ -65,7 +65,8 @@ final class FormerStates {
     var obstacle = finalized(attempts).map(what -> "the run " + what)
         .or(() -> obstacles.entrySet().stream().filter(one -> changed.containsKey(one.getKey()))
             .map(Map.Entry::getValue).findFirst());
-    return playbook.filter(any -> !changed.isEmpty()).map(name -> new WayBack(name, changed, Map.copyOf(reported), obstacle));
+    return playbook.filter(any -> !changed.isEmpty())
+        .map(name -> new WayBack(name, changed, Map.copyOf(reported), obstacle));
   }
 
   /** What the run has done, if it has begun to finalize. A command that failed may have had its effect. */

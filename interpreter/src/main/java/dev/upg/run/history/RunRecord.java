@@ -142,7 +142,8 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     if (harmful.isEmpty() || !isResumable()) {
       return Optional.empty();
     }
-    return Optional.of((isEndUnknown() ? "Harmful, and may still be set: " : "Harmful, and still set: ") + Names.of(harmful));
+    return Optional
+        .of((isEndUnknown() ? "Harmful, and may still be set: " : "Harmful, and still set: ") + Names.of(harmful));
   }
 
   /** Whether its process died inside a harmful scope. Any other has tried to restore it. */

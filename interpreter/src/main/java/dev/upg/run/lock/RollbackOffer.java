@@ -9,5 +9,6 @@ package dev.upg.run.lock;
 public record RollbackOffer(String returns, String manual) {
   public static final RollbackOffer NONE = new RollbackOffer("", "");
   /** Of a run that names a rollback, until it ends. */
-  public static final RollbackOffer UNKNOWN = new RollbackOffer("the nodes that it has changed, if they can go back", "");
+  public static final RollbackOffer UNKNOWN = new RollbackOffer("the nodes that it has changed, if they can go back",
+      "");
 }

@@ -59,7 +59,8 @@ public sealed interface PlanItem {
    * @param brief that text without the library's source; empty if nothing else is worth a line
    */
   record Remark(Kind kind, String text, Optional<String> since, String shown, Optional<String> brief)
-      implements PlanItem {
+      implements
+        PlanItem {
     public Remark(Kind kind, String text, Optional<String> since) {
       this(kind, text, since, text);
     }

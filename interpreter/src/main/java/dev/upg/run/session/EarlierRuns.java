@@ -144,7 +144,8 @@ public record EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
     var run = found.folder().name();
     var record = found.record()
         .orElseThrow(() -> new Unavailable("Run " + run + " can't be rolled back: " + found.damage()
-            + "\nupg: `upg show " + run + store.option() + "` has what can be read. Then run its rollback playbook with `upg run`."));
+            + "\nupg: `upg show " + run + store.option()
+            + "` has what can be read. Then run its rollback playbook with `upg run`."));
     if (record.state() == RunRecord.State.RUNNING) {
       throw found.folder().held();
     }

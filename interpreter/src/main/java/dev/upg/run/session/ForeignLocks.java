@@ -30,7 +30,8 @@ public final class ForeignLocks {
     var own = store.list("").stream().map(RunFiles::name).collect(Collectors.toSet());
     var runs = new TreeMap<String, LockFailure.Held>();
     ClusterLock.holders(LockNodes.ofInventory(inventory, files, folder, connector)).stream().flatMap(Optional::stream)
-        .sorted(Comparator.comparing(LockFailure.Held::idle)).forEach(held -> runs.putIfAbsent(held.holder().run(), held));
+        .sorted(Comparator.comparing(LockFailure.Held::idle))
+        .forEach(held -> runs.putIfAbsent(held.holder().run(), held));
     return runs.values().stream()
         .filter(held -> !own.contains(held.holder().run()) && !LockHolderState.isOver(held.holder(), store))
         .map(held -> HeldCluster.told(held, store)).toList();

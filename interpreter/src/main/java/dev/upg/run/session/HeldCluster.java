@@ -84,7 +84,8 @@ final class HeldCluster {
         (state == LockHolderState.SILENT ? "Ask " + holder.user() + " whether it is still running.\n" : "") + "In "
             + LeftoverSettings.place(holder) + ", run `upg resume " + LeftoverSettings.selector(holder)
             + "` to continue it\nor `upg abort " + LeftoverSettings.selector(holder)
-            + "` to restore its settings." + RollbackOffers.advice(holder) + "\nTo start over anyway, use `--take-over " + holder.run() + "`.";
+            + "` to restore its settings." + RollbackOffers.advice(holder) + "\nTo start over anyway, use `--take-over "
+            + holder.run() + "`.";
     });
   }
 

@@ -52,7 +52,9 @@ public record LaterRuns(RunRecord undone, List<RunRecord> runs) {
   public List<ClusterStatus.Node> down() {
     var down = new LinkedHashMap<String, ClusterStatus.Node>();
     var rollbacks = runs.stream().filter(run -> isOwnRollback(run)
-        || (run.rollsBack().isPresent() && undone.rollbackPlaybook().equals(Optional.ofNullable(run.opened().facts().get("playbook"))) && sharesNodes(run)));
+        || (run.rollsBack().isPresent()
+            && undone.rollbackPlaybook().equals(Optional.ofNullable(run.opened().facts().get("playbook")))
+            && sharesNodes(run)));
     Stream.concat(Stream.of(undone), rollbacks).flatMap(run -> run.allNodes().stream()).forEach(node -> {
       if (node.isLeftDown()) {
         down.put(node.name(), node.status());
@@ -96,7 +98,8 @@ public record LaterRuns(RunRecord undone, List<RunRecord> runs) {
       } else if (runs.stream().anyMatch(later -> run.rollsBack().equals(Optional.of(later.folder().name())))) {
         names.add(run.folder().name());
       } else {
-        nodes.removeIf(node -> !firstChanges.contains(node) && WayBack.differ(run.versionLeftOn(node), undone.versionLeftOn(node)));
+        nodes.removeIf(node -> !firstChanges.contains(node)
+            && WayBack.differ(run.versionLeftOn(node), undone.versionLeftOn(node)));
         run.rollsBack().ifPresent(earlier -> names.add(run.folder().name()));
       }
     }

@@ -54,7 +54,8 @@ final class LeftoverSettings {
     var folder = record.folder().location();
     return new Holder(record.folder().name(), process.user(), process.host(), process.pid(), process.at().toString(),
         record.opened().facts().getOrDefault("title", "?"), folder, true, RunStatus.leftBehind(record))
-        .fenced(record.folder().storeOption().isEmpty() ? 0 : record.processes().size(), 0).with(RollbackOffers.of(record));
+        .fenced(record.folder().storeOption().isEmpty() ? 0 : record.processes().size(), 0)
+        .with(RollbackOffers.of(record));
   }
 
   /** Where its operator is to type. */

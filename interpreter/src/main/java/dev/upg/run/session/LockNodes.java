@@ -79,7 +79,8 @@ final class LockNodes {
   }
 
   /** Where a run of any playbook with this inventory has its lock. On this machine, the inventory's absolute paths name the file. */
-  static List<LockNode> ofInventory(Inventory inventory, List<Path> files, Optional<String> folder, Connector connector) {
+  static List<LockNode> ofInventory(Inventory inventory, List<Path> files, Optional<String> folder,
+      Connector connector) {
     var local = localLock(files.stream().map(Path::toString));
     var first = new LinkedHashMap<String, HostAddress>();
     inventory.groups().values().stream().flatMap(group -> group.stream().limit(NODES_OF_A_GROUP))

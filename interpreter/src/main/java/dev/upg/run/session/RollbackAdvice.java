@@ -70,7 +70,8 @@ public record RollbackAdvice(RunRecord run, RunStore store) {
     }
     var nodes = steps.stream().flatMap(step -> step.nodes().stream()).distinct().toList();
     var state = "Not on " + version.get() + " yet: " + Names.of(nodes) + ", changed by "
-        + (steps.size() == 1 ? "run " : "runs ") + Names.of(steps.stream().map(VersionHistory.Step::name).toList()) + ". ";
+        + (steps.size() == 1 ? "run " : "runs ") + Names.of(steps.stream().map(VersionHistory.Step::name).toList())
+        + ". ";
     for (var step : steps) {
       var why = obstacle(step.run());
       if (why.isPresent()) {

@@ -28,9 +28,11 @@ final class RollbackOffers {
     var down = run.allNodes().stream().filter(NodeState::isLeftDown).map(NodeState::name)
         .filter(way.nodes()::containsKey).toList();
     var batch = (down.isEmpty() ? way : way.only(down)).inOrder(down::contains).getFirst();
-    var settings = new TreeMap<>(batch.getKey()).entrySet().stream().filter(setting -> PUBLIC.contains(setting.getKey()))
+    var settings = new TreeMap<>(batch.getKey()).entrySet().stream()
+        .filter(setting -> PUBLIC.contains(setting.getKey()))
         .map(setting -> " --set " + setting.getKey() + "=" + ShellQuote.word(setting.getValue()));
-    return ShellQuote.word(way.playbook()) + " -i INVENTORY --limit " + ShellQuote.word(String.join(",", batch.getValue()))
+    return ShellQuote.word(way.playbook()) + " -i INVENTORY --limit "
+        + ShellQuote.word(String.join(",", batch.getValue()))
         + settings.collect(Collectors.joining());
   }
 
@@ -40,7 +42,8 @@ final class RollbackOffers {
     if (offer.returns().isEmpty()) {
       return "";
     }
-    var advice = "\nTo return " + offer.returns() + ", run `upg rollback " + LeftoverSettings.selector(holder) + "` there.";
+    var advice = "\nTo return " + offer.returns() + ", run `upg rollback " + LeftoverSettings.selector(holder)
+        + "` there.";
     boolean isAtHand = holder.isInStore() || (holder.host().equals(ThisProcess.machine())
         && LockHolderState.folder(holder).filter(run -> Files.isWritable(run.path())).isPresent());
     if (isAtHand || offer.manual().isEmpty()) {

@@ -91,7 +91,8 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
             accepted.map(AcceptedChanges::lines).orElse(List.of()), selector(folder),
             continuation.record().secretOptions(facts)),
         // The options of a command count only once it is accepted.
-        continuation.how(), continuation.isOnlyHarmful() ? Optional.empty() : Optional.of(facts), accepted, continuation.record());
+        continuation.how(), continuation.isOnlyHarmful() ? Optional.empty() : Optional.of(facts), accepted,
+        continuation.record());
   }
 
   private static String selector(RunFiles run) {

@@ -372,7 +372,8 @@ public final class RunSession {
         undone.isPresent() || record.processes().isEmpty() ? record.opened().at() : record.processes().getLast().at(),
         clock);
     undone.ifPresent(
-        earlier -> later.entrySet().removeIf(change -> earlier.expects(change.getValue().holder(), change.getKey(), request.store())));
+        earlier -> later.entrySet()
+            .removeIf(change -> earlier.expects(change.getValue().holder(), change.getKey(), request.store())));
     try {
       requireApproval("Other runs changed this cluster after run " + record.folder().name() + " started",
           LaterChanges.told(later, request.store()),

@@ -65,7 +65,8 @@ public final class VersionHistory {
           path -> path.forEach(run -> nodes.computeIfAbsent(run, any -> new ArrayList<>()).add(node)),
           () -> stranded.add(node));
     }
-    return new Route(nodes.entrySet().stream().map(run -> new Step(runs.get(run.getKey()).run(), run.getValue())).toList(),
+    return new Route(
+        nodes.entrySet().stream().map(run -> new Step(runs.get(run.getKey()).run(), run.getValue())).toList(),
         stranded);
   }
 

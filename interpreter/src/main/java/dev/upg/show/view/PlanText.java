@@ -156,7 +156,8 @@ public final class PlanText {
 
   /** A scope of the library is its text, which says what is set and restored. */
   private void foldedScope(Block scope, int depth) {
-    line(depth, Mark.DONE, Style.GREEN, "with " + Cells.oneLine(scope.facts().getOrDefault(Block.TEXT, "a temporary setting")),
+    line(depth, Mark.DONE, Style.GREEN,
+        "with " + Cells.oneLine(scope.facts().getOrDefault(Block.TEXT, "a temporary setting")),
         Optional.ofNullable(scope.facts().get(Block.RESTORES)).map(text -> "; then restores " + Cells.oneLine(text))
             .orElse(""),
         scope.since());
