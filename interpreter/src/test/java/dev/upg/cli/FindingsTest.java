@@ -1,10 +1,12 @@
 package dev.upg.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,14 @@ final class FindingsTest extends CommandsInFolder {
       assertEquals(List.of("kv-1, kv-2: is full. Free it [no-room]", "one is missing. Add: [unlisted]", "kv-3 port=1",
           "the login <hidden> fails [unhealthy]"), lines.toList());
     }
+  }
+
+  @Test
+  void aProblemWithItsOwnAdviceGetsNoOther() throws IOException {
+    assertTrue(run("plan", "check.upg", "-i", "hosts.ini").seen().contains("catching up"));
+    write("check.upg", Files.readString(folder.resolve("check.upg")).replace("fails", "fails. Correct it"));
+    var seen = run("plan", "check.upg", "-i", "hosts.ini").seen();
+    assertTrue(seen.contains("Correct it [unhealthy]") && !seen.contains("catching up"), seen);
   }
 
   @Test

@@ -35,6 +35,15 @@ final class RolesAndRemarksTest extends CommandsInFolder {
       """;
 
   @Test
+  void aFieldNamesItsOwnGroupAmongThoseOfTheSameHosts() throws IOException {
+    write("hosts.ini", "[meta]\ndb-3\n[data]\ndb-3\n[all:vars]\nansible_connection=local\n");
+    write("a.upg", PLAYBOOK.replace("foreach node in data",
+        "record Cluster { data: list<node> }\nlet cluster = Cluster(data)\nforeach node in cluster.data"));
+    var seen = run("run", "a.upg", "-i", "hosts.ini", "--set", "folder=" + folder).seen();
+    assertTrue(seen.contains("skipped: db-3 data"), seen);
+  }
+
+  @Test
   void everyLineNamesTheServerAndTheSummaryKeepsTheRemarks() throws IOException {
     write("hosts.ini", "[meta]\ndb-[1:2]\n[data]\ndb-[1:3]\n[all:vars]\nansible_connection=local\n");
     write("a.upg", PLAYBOOK);

@@ -104,7 +104,9 @@ public final class LoopItems {
     var matching = held(list, frame).stream().flatMap(
         value -> frame.program().bound().groups().keySet().stream().filter(group -> globals.get(group).equals(value)))
         .toList();
-    return matching.stream().filter(list.span().text()::equals).findFirst().or(() -> matching.stream().findFirst());
+    // Groups of the same hosts are equal.
+    var name = list instanceof Expression.Member field ? field.name().text() : list.span().text();
+    return matching.stream().filter(name::equals).findFirst().or(() -> matching.stream().findFirst());
   }
 
   private static Optional<Value> held(Expression path, Frame frame) {

@@ -19,10 +19,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Collects, for each node, the probes that can show at the end of a run that its server is down. None can show it up. Thread-safe. */
+/** Collects, for each node, the probes that can show at the end of a run that its server is down. Only its {@link #status} can show it up. Thread-safe. */
 final class DownProbes {
   private final Map<String, Marked> marked = new ConcurrentHashMap<>();
   private final Map<String, HealthCheck> stopped = new ConcurrentHashMap<>();
+  private final Map<String, StatusProbe> statuses = new ConcurrentHashMap<>();
   private final Map<String, Turn> turns = new ConcurrentHashMap<>();
 
   private record Turn(Foreach loop, Frame inside) {}
@@ -66,7 +67,18 @@ final class DownProbes {
     BoundProbe.of(Mark.Kind.DOWN, function.module(), function.signature().parameters(), arguments, frame)
         .filter(probe -> probe.arguments().values().stream()
             .anyMatch(argument -> argument instanceof Value.NodeRef given && given.name().equals(node)))
-        .ifPresent(probe -> marked.put(node, new Marked(node, probe)));
+        .ifPresent(probe -> {
+          marked.put(node, new Marked(node, probe));
+          if (LibrarySource.contains(probe.function().declaration().span())) {
+            StatusProbe.of(function.module(), function.signature().parameters(), arguments, frame)
+                .ifPresent(status -> statuses.put(node, status));
+          }
+        });
+  }
+
+  /** The {@code @status} probe of the library's module that has the node's {@code @down} probe. */
+  Optional<StatusProbe> status(String node) {
+    return Optional.ofNullable(statuses.get(node));
   }
 
   void turn(Foreach loop, Frame inside) {

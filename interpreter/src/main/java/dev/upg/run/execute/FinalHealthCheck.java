@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Repeats health checks at the end of a run: the operator needs to know how the cluster is now. It only probes, and always ends in time. */
 final class FinalHealthCheck {
@@ -66,13 +67,17 @@ final class FinalHealthCheck {
     cancelled.complete("check cancelled");
   }
 
-  /** Records the cluster's health, and the nodes that are down. Without any check, there is nothing to record. */
-  void checkCluster(HealthGates gates, Bound bound) {
+  /** Records the cluster's health, and the nodes that are down or up again. Without any check, there is nothing to record. */
+  void checkCluster(HealthGates gates, Bound bound, FinalRecoveries recoveries) {
     explainMissingStarts();
     var checks = gates.ofCluster();
-    var answers = askWithNodes(checks, gates);
-    var health = ofCluster(checks, answers.ofCluster, gates,
+    var answers = askWithNodes(Stream.concat(checks.stream(), recoveries.probes().stream()).toList(), gates);
+    var health = ofCluster(checks, answers.ofCluster.subList(0, checks.size()), gates,
         bound.nodes().map(Value.NodeRef::name).distinct().toList());
+    if (answers.outweighing(health).what == Kind.HEALTHY
+        && answers.ofCluster.stream().allMatch(answer -> answer.what == Kind.HEALTHY)) {
+      recoveries.write(run);
+    }
     if (!gates.isEmpty() || !answers.failing.isEmpty()) {
       record(answers.outweighing(health));
     }

@@ -42,6 +42,8 @@ final class HealthGates {
   private final Set<String> changed = new HashSet<>();
   /** The nodes whose own gate has passed at its last call, and since their last change. */
   private final Map<String, Proof> passed = new ConcurrentHashMap<>();
+  /** The nodes in whose turn the last gate hasn't passed. */
+  private final Set<String> rejected = ConcurrentHashMap.newKeySet();
   /** By node, the last condition that held there. */
   private final Map<String, Asked> held = new LinkedHashMap<>();
 
@@ -81,7 +83,7 @@ final class HealthGates {
       var nodes = new HashSet<>(new HealthCheck.Gate(function, arguments, call, frame).singledOut());
       frame.node().filter(any -> nodes.isEmpty()).ifPresent(nodes::add);
       nodes.forEach(passed::remove);
-      var result = body.get();
+      var result = callGate(frame, body);
       if (HealthCheck.Gate.problem(result).isEmpty()) {
         nodes.forEach(node -> passed.put(node, Proofs.of(function)));
       }
@@ -98,7 +100,7 @@ final class HealthGates {
     synchronized (this) {
       gates.put(List.of(function, whole.group()), whole);
     }
-    var result = body.get();
+    var result = callGate(frame, body);
     // Where the library calls a module's gate, it adds its own checks to it.
     boolean isComplete = Proofs.of(function) == Proof.LIBRARY_GATE || !frame.isInLibrary();
     if (HealthCheck.Gate.problem(result).isEmpty() && isComplete
@@ -108,6 +110,21 @@ final class HealthGates {
       new Recoveries(frame, Proofs.of(function), gate.covered(checked), false).write();
     }
     return result;
+  }
+
+  private Value callGate(Frame frame, Supplier<Value> body) {
+    boolean passes = false;
+    try {
+      var result = body.get();
+      passes = HealthCheck.Gate.problem(result).isEmpty();
+      return result;
+    } finally {
+      frame.node().ifPresent(passes ? rejected::remove : rejected::add);
+    }
+  }
+
+  boolean hasRejected(String node) {
+    return rejected.contains(node);
   }
 
   DownProbes downProbes() {

@@ -412,7 +412,9 @@ public final class Run implements Stoppable {
       // A server that dies after its own check needn't be noticed by those of the nodes behind it.
       lastCheck.ifPresent(check -> check.reportFailing(gates.heldBefore(clock.now().minus(JUST_NOW))));
     } else if (failure.isPresent() && !isRefused()) {
-      lastCheck.ifPresent(check -> check.checkCluster(gates, program.bound()));
+      // An operator who has interrupted the run is not kept waiting for more probes.
+      var recoveries = failure.get().code() == Code.INTERRUPTED ? FinalRecoveries.NONE : FinalRecoveries.of(run, gates);
+      lastCheck.ifPresent(check -> check.checkCluster(gates, program.bound(), recoveries));
     }
     var status = failure.map(Diagnostic::code).map(report()::status);
     Acceptances.unused(program.bound(), ledger.state().accepted().stream().map(RunEvent.Accepted::code).toList())

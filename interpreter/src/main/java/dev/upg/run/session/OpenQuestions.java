@@ -30,7 +30,7 @@ final class OpenQuestions {
     var open = WorstCase.of(bound, natives).questions().stream()
         .filter(question -> !answered.contains(text(question)) && !approved.contains(question.id()))
         .map(question -> "  " + question.id() + ": " + Lines.oneLine(text(question)))
-        .toList();
+        .distinct().toList();
     return open.isEmpty()
         ? Optional.empty()
         : Optional.of("There is no terminal for confirmation prompts. The run will stop if it reaches "
@@ -40,6 +40,10 @@ final class OpenQuestions {
 
   private static String text(Statement.Confirm question) {
     var message = question.message();
+    // The library's text consists mostly of values that aren't known yet.
+    if (LibrarySource.contains(message.span()) && question.id().equals("finalize")) {
+      return "whether to pass a point of no return";
+    }
     if (message instanceof Expression.Template template) {
       return template.outline();
     }

@@ -39,6 +39,9 @@ class LogExcerptTest {
       glog             | Check failed                  | Check failed            | frame8
       mongodb          | Address already in use        | Address already in use  | part 7
       redis-crash-loop | FATAL CONFIG FILE ERROR       | FATAL CONFIG FILE ERROR | Bad directive
+      redis-unresolved | Unresolved Configuration      | Unresolved              | cache-mode x
+      etcd-flags       | failed to verify flags        | on single port          | must be >0
+      unknown-setting  | unknown setting cache_mode    | loading                 | cache_mode
       harmless         | down. Its log                 | logging to              | Killed
       """)
   void theFirstErrorLeadsAndTheRunsLogHasEverything(String name, String title, String first, String later)

@@ -100,8 +100,57 @@ class RollingTest extends ToyServers {
 
   @Test
   void aServerThatComesBackOnItsOldVersionFails() throws IOException {
-    assertEnds(upgrade("true"), FAILED, "toyd on b is running, but not version 2.0: it reports 1.0");
+    var result = upgrade("true");
+    assertEnds(result, FAILED, "toyd on b is running, but not version 2.0: it reports 1.0",
+        "finalize: whether to pass a point of no return\nRun upg");
+    assertFalse(result.seen().contains("--set version"), result.seen());
     assertTrue(!events().contains("stop-c"), events());
+  }
+
+  @Test
+  void aMistypedVersionLeavesTheServerUpAndCanBeCorrected() throws IOException {
+    assertEnds(run("upgrade.upg", "--set", "version=2.1", "--set", "archive=" + archive("2.0")), FAILED,
+        "restarting it once more", "b: was 1.0, unfinished", "health check passes", "returns b to 1.0",
+        "`upg resume --set version=2.0 --accept-changes`");
+    assertEnds(session.run("resume", "--set", "version=2.0", "--accept-changes", "--approve", "finalize"), 0);
+  }
+
+  @Test
+  void aRefusedHandOverLeavesTheLeaderUp() throws IOException {
+    editModule("rm -f ../leader", "./refuse");
+    assertEnds(upgrade(INSTALL, "--limit", "a"), FAILED, "a: was 1.0, unfinished", "health check passes");
+  }
+
+  @Test
+  void aLenientGateDoesNotClearASilentLeader() throws IOException {
+    editModule("rm -f ../leader", ": > running; ./refuse");
+    editModule("not in excused and running_version(node) == none", "not in excused and node.shard == \"none\"");
+    assertEnds(upgrade(INSTALL, "--limit", "a"), FAILED, "holds, but a may be down");
+  }
+
+  @Test
+  void aHealthyClusterDoesNotClearAFailedStop() throws IOException {
+    Files.writeString(folder.resolve("b/stop"), "exit 1\n");
+    assertEnds(upgrade(INSTALL), FAILED, "holds, but b may be down");
+  }
+
+  @Test
+  void aHealthyClusterDoesNotClearAFailedRecovery() throws IOException {
+    editModule("action hand_over", "probe recovery_problems() -> list<string> { return [\"lags\"] }\naction hand_over");
+    assertEnds(upgrade(INSTALL, "--set", "heal_timeout=3s"), FAILED, "holds, but b may be down", "lags. b's log ends");
+  }
+
+  @Test
+  void aMemberOutsideTheLimitIsNotAnnouncedAsFirst() throws IOException {
+    kill("b");
+    kill("c");
+    var seen = upgrade(INSTALL, "--limit", "b", "--set", "heal_timeout=3s").seen();
+    assertTrue(seen.contains("and so first: b\n") && seen.contains("outside this run's limit: c\n"), seen);
+  }
+
+  private void editModule(String text, String replacement) throws IOException {
+    var module = folder.resolve("toy.upg");
+    Files.writeString(module, Files.readString(module).replace(text, replacement));
   }
 
   @Test
