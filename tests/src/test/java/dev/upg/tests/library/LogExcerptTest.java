@@ -40,7 +40,7 @@ class LogExcerptTest {
       mongodb          | Address already in use        | Address already in use  | part 7
       redis-crash-loop | FATAL CONFIG FILE ERROR       | FATAL CONFIG FILE ERROR | Bad directive
       redis-unresolved | Unresolved Configuration      | Unresolved              | cache-mode x
-      etcd-flags       | failed to verify flags        | on single port          | must be >0
+      etcd-flags       | failed to verify flags        | on single port          | 5 times
       unknown-setting  | unknown setting cache_mode    | loading                 | cache_mode
       harmless         | down. Its log                 | logging to              | Killed
       """)

@@ -116,6 +116,14 @@ class RollingTest extends ToyServers {
   }
 
   @Test
+  void aPlanAnnouncesNoSecondRestart() {
+    var plan = session.run("plan", "upgrade.upg", "-i", "hosts.ini", "--set", "version=2.0", "--set",
+        "install_command=" + INSTALL);
+    assertEnds(plan, 0);
+    assertFalse(plan.seen().contains("once more"), plan.seen());
+  }
+
+  @Test
   void aRefusedHandOverLeavesTheLeaderUp() throws IOException {
     editModule("rm -f ../leader", "./refuse");
     assertEnds(upgrade(INSTALL, "--limit", "a"), FAILED, "a: was 1.0, unfinished", "health check passes");
