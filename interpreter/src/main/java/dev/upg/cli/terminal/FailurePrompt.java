@@ -1,12 +1,15 @@
 package dev.upg.cli.terminal;
 
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.language.diagnostic.Names;
+import dev.upg.run.builtin.LocalFiles;
 import dev.upg.run.execute.FailurePolicy;
 import dev.upg.run.history.WayBack;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -32,6 +35,7 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell s
     var words = menu.keySet();
     var choices = Suggestion.oneOf(words);
     explain(matter, menu);
+    boolean hasWarned = false;
     while (true) {
       var answer = person.ask(choices + "? ").map(text -> text.strip().toLowerCase(Locale.ROOT));
       if (answer.isEmpty()) {
@@ -46,7 +50,12 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell s
       }
       switch (meant.getFirst()) {
         case "retry" -> {
-          return Decision.RETRY;
+          var changed = LocalFiles.OF_PROCESS.changed(matter.files()).keySet();
+          if (changed.isEmpty() || hasWarned) {
+            return Decision.RETRY;
+          }
+          warnAboutFiles(changed, matter);
+          hasWarned = true;
         }
         case "skip", "give-up" -> {
           boolean skips = meant.getFirst().equals("skip");
@@ -65,6 +74,12 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell s
         }
       }
     }
+  }
+
+  private void warnAboutFiles(Set<String> changed, Matter matter) {
+    changed.forEach(file -> tell.accept("`" + Cells.oneLine(file) + "` changed after the run used it."));
+    tell.accept("A retry doesn't use the new content. To use it, type stop, then run "
+        + (shell.practice() ? "the same command again." : "`upg resume" + matter.resumeOptions() + "`."));
   }
 
   /** The words that can be typed, and what each does. */
@@ -86,7 +101,7 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell s
   }
 
   private void explain(Matter matter, Map<String, String> menu) {
-    tell.accept("");
+    tell.accept(matter.mayBeDown().isEmpty() ? "" : Cells.oneLine(Names.of(matter.mayBeDown())) + " may be down.");
     menu.forEach((word, effect) -> {
       boolean fits = word.length() < COLUMN;
       if (!fits) {

@@ -7,9 +7,12 @@ import dev.upg.language.source.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Separates the library's source from the user's. Only {@code -v}, the log and machine-readable output show the library's. */
 public final class LibrarySource {
+  private static final String CHANGED = "changed";
+
   private LibrarySource() {}
 
   public static boolean contains(Span span) {
@@ -21,15 +24,24 @@ public final class LibrarySource {
     return place.startsWith(Library.PREFIX);
   }
 
-  /** A recorded place, as messages name it. */
-  public static String describe(String place) {
-    return contains(place) ? "the library" : place;
+  /** Names changed commands of the library. On the screen, it replaces the notes that quote them. */
+  public static Note changedCommands(String titles) {
+    return new Note(CHANGED, titles);
   }
 
-  /** The notes of a diagnostic, without those that quote a condition of the library. */
+  /** The notes without those that {@link #changedCommands} replaces. */
+  public static List<Note> withoutScripts(List<Note> notes) {
+    if (notes.stream().noneMatch(note -> note.name().equals(CHANGED))) {
+      return notes;
+    }
+    return notes.stream().filter(note -> !Set.of("completed", "now").contains(note.name())).toList();
+  }
+
+  /** The notes of a diagnostic, without those that quote a condition or a script of the library. */
   public static List<Note> visibleNotes(Diagnostic diagnostic) {
     boolean isOfLibrary = diagnostic.origin().filter(label -> contains(label.span())).isPresent();
-    return diagnostic.notes().stream().filter(note -> !isOfLibrary || !note.name().equals(Note.VALUE)).toList();
+    return withoutScripts(diagnostic.notes()).stream()
+        .filter(note -> !isOfLibrary || !note.name().equals(Note.VALUE)).toList();
   }
 
   /** The diagnostic without its places in the library. If it arose there, that label becomes a note. */

@@ -11,6 +11,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.commons.lang3.function.FailableFunction;
 
@@ -40,6 +41,19 @@ public final class LocalFiles {
   /** In hexadecimal. */
   public String sha256(Path file) throws IOException {
     return reading(file).sha256;
+  }
+
+  /** Those of these checksums, by file, that no longer match. A file that can't be read is left out. */
+  public Map<String, String> changed(Map<String, String> checksums) {
+    var files = new LinkedHashMap<>(checksums);
+    files.entrySet().removeIf(file -> {
+      try {
+        return sha256(Path.of(file.getKey())).equals(file.getValue());
+      } catch (IOException missing) {
+        return true;
+      }
+    });
+    return files;
   }
 
   /** Nodes that ask at once wait for one reading. The state is from before it, so a file that changed meanwhile is read again. */

@@ -197,16 +197,20 @@ public final class CommandEffect extends Effect<Failure> {
     };
     var error = HostError.of(failure, node().name());
     var told = tail.facts(facts(Diagnostic.failed(error.code(), error.title(), dispatch.at(), label), dispatch)
-        .with(new Note("why", failure.getMessage())).help(failure.remedy()));
+        .with(new Note("why", failure.getMessage())).help(remedy(failure, dispatch)));
     return switch (failure) {
       case HostFailure.Unreachable e -> Failure.ofUnreachable(told, node().name());
       case HostFailure.ConnectionLost e -> Failure.ofTransport(told);
-      case HostFailure.EndUnknown e when dispatch.attempt().filter(Attempt::isRepeatable).isPresent() ->
-        Failure.ofTransport(told.help("The command is safe to repeat: `upg resume` runs it again."));
       case HostFailure.EndUnknown e -> Failure.ofTransport(told);
       case HostFailure.TimedOut e -> Failure.ofTransport(told);
       default -> Failure.of(told);
     };
+  }
+
+  private static String remedy(HostFailure failure, Dispatch dispatch) {
+    return failure instanceof HostFailure.EndUnknown && dispatch.attempt().filter(Attempt::isRepeatable).isPresent()
+        ? "The command is safe to repeat: a retry or `upg resume` runs it again."
+        : failure.remedy();
   }
 
   private Diagnostic facts(Diagnostic diagnostic, Dispatch dispatch) {

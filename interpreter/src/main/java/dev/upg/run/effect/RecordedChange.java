@@ -3,6 +3,7 @@ package dev.upg.run.effect;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.source.Span;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.journal.Answer;
@@ -53,11 +54,17 @@ record RecordedChange(Ledger ledger, Place key, Request request, Span at) {
 
   private Failure diverged(Entry.Intent change) {
     boolean looksEqual = request.isOn(change) && request.what().equals(change.what());
-    return Failure.of(Diagnostic
+    var diagnostic = Diagnostic
         .failed(Code.DIVERGED, "This command differs from the one that completed here", at,
             looksEqual ? "its user, directory, environment or input has changed" : "it was not run")
         .with(new Note("completed", change.node().orElse("") + ": " + change.what()))
-        .with(new Note("now", request.node() + ": " + request.what()))
+        .with(new Note("now", request.node() + ": " + request.what()));
+    if (LibrarySource.contains(at)) {
+      var moved = request.isOn(change) ? "" : " (now on " + request.node() + ")";
+      diagnostic = diagnostic
+          .with(LibrarySource.changedCommands(change.node().orElse("") + ": " + change.title() + moved));
+    }
+    return Failure.of(diagnostic
         .help(
             "Run `upg resume --edited rerun` to run the new command, or `upg resume --edited skip` to count the completed one."))
         .decided().resumable(ClusterStatus.Option.RERUN_EDITED);

@@ -94,9 +94,9 @@ public record Cause(String code, String title, List<Note> facts) {
     return facts.stream().anyMatch(fact -> fact.name().equals(LIBRARY));
   }
 
-  /** The facts without the library's places and conditions. */
+  /** The facts without the library's places, conditions and scripts. */
   public List<Note> visibleFacts() {
-    return facts.stream().filter(fact -> switch (fact.name()) {
+    return LibrarySource.withoutScripts(facts).stream().filter(fact -> switch (fact.name()) {
       case LIBRARY -> false;
       case Note.VALUE -> !isOfLibrary();
       case "at", "written in" -> !LibrarySource.contains(fact.text());

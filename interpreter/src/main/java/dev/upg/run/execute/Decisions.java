@@ -110,7 +110,8 @@ final class Decisions {
     var known = node.flatMap(name -> program.bound().nodes().filter(one -> one.name().equals(name)).findFirst());
     var matter = new FailurePolicy.Matter(diagnostic, known, canSkip(statement) && !failure.isGuard(),
         known.map(program.bound()::address).filter(ledger.jobs()::isLost).isPresent(),
-        ledger.recording().resumeOptions(), ledger.state().wayBack());
+        ledger.recording().resumeOptions(), ledger.state().wayBack(),
+        ledger.state().mayBeDown().stream().filter(name -> !ledger.isGivenUp(name)).toList(), ledger.state().files());
     var decision = askPolicy(matter, frame.node());
     var shown = Lines.oneLine(statement.span().text());
     Consumer<RunEvent.Decision> report = choice -> run.reporter()

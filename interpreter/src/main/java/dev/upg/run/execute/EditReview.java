@@ -1,10 +1,5 @@
 package dev.upg.run.execute;
 
-import dev.upg.language.diagnostic.Code;
-import dev.upg.language.diagnostic.Diagnostic;
-import dev.upg.language.diagnostic.Names;
-import dev.upg.language.diagnostic.Note;
-import dev.upg.language.library.LibrarySource;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.event.ClusterStatus;
@@ -34,9 +29,13 @@ import java.util.stream.Stream;
 
 /** Before a resume with other sources or inputs: finds the completed changes that are different now, and has the operator decide. */
 record EditReview(Frame top, Questions questions, Ledger ledger, History history, Map<Place, Request> requests,
-    CompletedChanges made) {
+    Map<String, String> libraryTitles, CompletedChanges made) {
   EditReview(Frame top, Questions questions) {
-    this(top, questions, top.ledger(), top.ledger().history(), new Retrace(top).changes(),
+    this(top, questions, new Retrace(top));
+  }
+
+  private EditReview(Frame top, Questions questions, Retrace retrace) {
+    this(top, questions, top.ledger(), top.ledger().history(), retrace.changes(), retrace.libraryTitles(),
         top.ledger().state().completed());
   }
 
@@ -70,11 +69,15 @@ record EditReview(Frame top, Questions questions, Ledger ledger, History history
           }
         });
     edits.entrySet().removeIf(edit -> earlierChoice(edit.getKey(), edit.getValue()).equals(Optional.of(Choice.SKIP)));
-    edits.keySet().stream()
+    Function<Entry.Intent, Request> request = change -> Objects.requireNonNull(edits.get(change));
+    var commands = edits.keySet().stream()
         .collect(Collectors.groupingBy(change -> change.key().pattern(), LinkedHashMap::new, Collectors.toList()))
-        .values()
-        .forEach(changes -> decide(changes, change -> Objects.requireNonNull(edits.get(change)),
-            changes.stream().anyMatch(replaced::contains)));
+        .values().stream().map(changes -> {
+          var now = request.apply(changes.getFirst()).what();
+          return new EditedCommand(changes, now, Optional.ofNullable(libraryTitles.get(now)),
+              changes.stream().anyMatch(replaced::contains));
+        }).toList();
+    decide(commands, request);
   }
 
   private boolean isAt(Entry.Intent change, Place key) {
@@ -110,31 +113,33 @@ record EditReview(Frame top, Questions questions, Ledger ledger, History history
         .map(Entry.Edited::choice);
   }
 
-  /** @param changes those of one statement */
-  private void decide(List<Entry.Intent> changes, Function<Entry.Intent, Request> request, boolean isReplaced) {
-    var first = changes.getFirst();
-    var nodes = Names.of(changes.stream().map(change -> change.node().orElse("")).distinct().toList());
-    var was = first.what();
-    var now = request.apply(first).what();
-    var choice = ledger.instructions().edited();
-    if (choice == Choice.DEFAULT && (isReplaced
-        || (ledger.instructions().asksAboutEdits() && earlierChoice(first, request.apply(first)).isEmpty()))) {
-      choice = questions
-          .answer("A command that completed on " + nodes + " has changed (" + LibrarySource.describe(first.where())
-              + "):\n  was: " + was
-              + "\n  now: " + now + (was.equals(now) ? " (with other input or environment)" : "")
-              + "\nRun the new command there? Finished nodes then start over, and others repeat the commands after it.")
-          .map(yes -> yes ? Choice.RERUN : Choice.SKIP).orElse(Choice.DEFAULT);
+  private void decide(List<EditedCommand> commands, Function<Entry.Intent, Request> request) {
+    var open = commands.stream().filter(command -> needsAnswer(command, request.apply(command.first()))).toList();
+    var ofLibrary = open.stream().filter(EditedCommand::isOfLibrary).toList();
+    var libraryChoice = ofLibrary.isEmpty() ? Choice.DEFAULT : ask(EditedCommand.libraryQuestion(ofLibrary));
+    for (var command : commands) {
+      var choice = ledger.instructions().edited();
+      if (open.contains(command)) {
+        choice = command.isOfLibrary() ? libraryChoice : ask(command.question());
+      }
+      if (choice == Choice.DEFAULT && command.isReplaced()) {
+        throw Failure.of(command.refusal(top.context().program().title()))
+            .resumable(ClusterStatus.Option.RERUN_EDITED);
+      }
+      settle(command.changes(), request, choice);
     }
-    if (choice == Choice.DEFAULT && isReplaced) {
-      throw Failure.of(Diagnostic
-          .failed(Code.DIVERGED, "A loop no longer has any command that its finished items ran",
-              top.context().program().title(), "nothing was changed")
-          .with(new Note("finished", nodes)).with(new Note("completed", was)).with(new Note("now", now))
-          .help(
-              "Run `upg resume --edited rerun` to run the new commands there too, or `upg resume --edited skip` to leave them as they are."))
-          .resumable(ClusterStatus.Option.RERUN_EDITED);
-    }
+  }
+
+  private boolean needsAnswer(EditedCommand command, Request request) {
+    return ledger.instructions().edited() == Choice.DEFAULT && (command.isReplaced()
+        || (ledger.instructions().asksAboutEdits() && earlierChoice(command.first(), request).isEmpty()));
+  }
+
+  private Choice ask(String question) {
+    return questions.answer(question).map(yes -> yes ? Choice.RERUN : Choice.SKIP).orElse(Choice.DEFAULT);
+  }
+
+  private void settle(List<Entry.Intent> changes, Function<Entry.Intent, Request> request, Choice choice) {
     var at = top.context().run().clock().now();
     var entries = new ArrayList<Entry>();
     for (var change : changes) {

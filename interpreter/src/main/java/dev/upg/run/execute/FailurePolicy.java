@@ -3,6 +3,8 @@ package dev.upg.run.execute;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.value.Value;
 import dev.upg.run.history.WayBack;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Says what becomes of a statement that failed: the person at the terminal, or what that one said before. */
@@ -23,9 +25,11 @@ public interface FailurePolicy {
    * @param canSkip false where a later statement, or the cluster's safety, depends on this one
    * @param canGiveUp whether the node is unreachable
    * @param resumeOptions what follows {@code upg resume}, with a leading space; may be empty
+   * @param mayBeDown the nodes that the run may have left down
+   * @param files the SHA-256 of each local file as the run has read it
    */
   record Matter(Diagnostic failure, Optional<Value.NodeRef> node, boolean canSkip, boolean canGiveUp,
-      String resumeOptions, Optional<WayBack> wayBack) {}
+      String resumeOptions, Optional<WayBack> wayBack, List<String> mayBeDown, Map<String, String> files) {}
 
   /** What was decided before anything failed; empty: somebody is asked. */
   default Optional<Decision> beforehand(Matter matter) {

@@ -1,6 +1,8 @@
 package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.library.LibrarySource;
+import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Expression;
@@ -51,6 +53,7 @@ final class Retrace implements Interpreter, Effects {
   private final Optional<Place> goal;
   private final Set<Place> reached = new HashSet<>();
   private final Map<Place, Request> changes = new LinkedHashMap<>();
+  private final Map<String, String> libraryTitles = new HashMap<>();
   private final Map<Place, ActiveScope> scopes = new HashMap<>();
   private final Map<Place, Always> always = new LinkedHashMap<>();
 
@@ -112,6 +115,11 @@ final class Retrace implements Interpreter, Effects {
 
   Map<Place, Request> changes() {
     return changes;
+  }
+
+  /** The titles of the library's scripts among the changes, by {@link Request#what}. */
+  Map<String, String> libraryTitles() {
+    return libraryTitles;
   }
 
   Optional<ActiveScope> scope(Place place) {
@@ -300,6 +308,10 @@ final class Retrace implements Interpreter, Effects {
     var request = effect.request(run);
     if (site.position().recorded()) {
       changes.put(key, request);
+      if (LibrarySource.contains(at)) {
+        Lines.openingComment(run.reporter().hideSecrets(effect.text()))
+            .ifPresent(title -> libraryTitles.put(request.what(), title));
+      }
     }
     return history.answer(key)
         .or(() -> run.ledger().results().removed(request).flatMap(change -> history.answer(change.key())))

@@ -1,11 +1,13 @@
 package dev.upg.run.history;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Moment;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,8 @@ import java.util.stream.Collectors;
 /** Where even a successful run falls short of its playbook: nodes given up, findings accepted, commands edited since, and its own remarks. */
 public final class Caveats {
   private final Map<String, List<String>> rows = new LinkedHashMap<>();
+  /** What the screen shows in place of a text that quotes the library. */
+  private final Map<String, String> brief = new HashMap<>();
 
   public static Caveats of(RunRecord run) {
     var caveats = new Caveats();
@@ -54,6 +58,9 @@ public final class Caveats {
       add(e.title(), e.text());
     } else if (event instanceof RunEvent.Edited e) {
       add("not repeated", e.line());
+      if (LibrarySource.contains(e.where())) {
+        brief.put(e.line(), String.join(", ", e.nodes()) + " ran library commands before they or their inputs changed");
+      }
     }
   }
 
@@ -64,6 +71,12 @@ public final class Caveats {
   /** Passes each title with its texts. */
   public void forEach(BiConsumer<String, List<String>> action) {
     rows.forEach(action);
+  }
+
+  /** The same without the library's scripts. */
+  public void forEachVisible(BiConsumer<String, List<String>> action) {
+    rows.forEach((title, texts) -> action.accept(title,
+        texts.stream().map(text -> brief.getOrDefault(text, text)).distinct().toList()));
   }
 
   /** Adds {@code givenUp}, {@code accepted}, {@code edited} and {@code remarked}, unless they would be empty. */

@@ -95,8 +95,12 @@ final class Nodes {
       }
       case Moment.AllUp up -> all.values().forEach(node -> node.isFoundDown = false);
       case Entry.VersionSeen seen -> {
-        work(seen.node()).version = seen.after().or(seen::before);
-        work(seen.node()).versionIndex = index;
+        var node = work(seen.node());
+        // A resume reports the former version again, from the journal.
+        if (seen.after().isPresent() || !seen.before().equals(node.version)) {
+          node.version = seen.after().or(seen::before);
+          node.versionIndex = index;
+        }
       }
       case Moment.Up up -> {
         if (all.containsKey(up.node()) && outages.isDown(up.node())) {

@@ -33,6 +33,21 @@ public record Plan(List<PlanItem> items) {
     }).toList();
   }
 
+  /** An entry of this or a similar plan's outline, in one line: a script by its title, and a block of the library without its source. */
+  public String describe(String entry) {
+    for (var item : all().toList()) {
+      if (item instanceof PlanItem.Block block && block.facts().containsKey(PlanItem.Block.LIBRARY)) {
+        if (block.kind() == PlanItem.Block.Kind.LOOP && entry.startsWith(block.title() + ": ")) {
+          return "nodes" + entry.substring(block.title().length());
+        }
+        if (block.kind() == PlanItem.Block.Kind.SCOPE && entry.equals("with " + block.title())) {
+          return "with " + block.facts().getOrDefault(PlanItem.Block.TEXT, block.title());
+        }
+      }
+    }
+    return entry.lines().findFirst().orElse("").replaceFirst("^(\\S+: )# ", "$1");
+  }
+
   /** All items, each before those inside of it. */
   public Stream<PlanItem> all() {
     return items.stream().flatMap(PlanItem::all);

@@ -9,7 +9,6 @@ import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.Sources;
 import dev.upg.run.state.Instructions;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -118,15 +117,7 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
 
   /** By name, the old SHA-256 of each local file that has other content now. A missing one fails only when it is needed. */
   Map<String, String> replacedFiles() {
-    var files = new LinkedHashMap<>(aborting() ? Map.of() : record.files());
-    files.entrySet().removeIf(file -> {
-      try {
-        return LocalFiles.OF_PROCESS.sha256(Path.of(file.getKey())).equals(file.getValue());
-      } catch (IOException missing) {
-        return true;
-      }
-    });
-    return files;
+    return aborting() ? Map.of() : LocalFiles.OF_PROCESS.changed(record.files());
   }
 
   String how() {

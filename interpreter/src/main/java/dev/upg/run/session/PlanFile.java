@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.journal.Sources;
 import dev.upg.run.plan.Plan;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,14 +80,16 @@ public record PlanFile(Map<String, String> facts, Map<String, String> identity, 
       var lines = now.outline();
       int same = Arrays.mismatch(outline.toArray(), lines.toArray());
       if (same >= 0) {
-        found.add("planned: " + from(outline, same));
-        found.add("now:     " + from(lines, same));
+        var planned = from(outline, same, now);
+        var current = from(lines, same, now);
+        found.add("planned: " + planned);
+        found.add("now:     " + current + (current.equals(planned) ? " (with other details)" : ""));
       }
     }
     return found.subList(0, Math.min(found.size(), SHOWN));
   }
 
-  private static String from(List<String> lines, int index) {
-    return index < lines.size() ? lines.get(index).lines().findFirst().orElse("") : "(end of plan)";
+  private static String from(List<String> lines, int index, Plan plan) {
+    return index < lines.size() ? plan.describe(lines.get(index)) : "(end of plan)";
   }
 }

@@ -117,7 +117,7 @@ public record RunPage(RunRecord record, Optional<String> damage, Map<String, Str
 
   /** What a person may have to look after by hand. */
   private void details() {
-    Caveats.of(record).forEach(this::rows);
+    Caveats.of(record).forEachVisible(this::rows);
     var halfDone = record.unfinished().stream().filter(node -> !returned.containsKey(node.name())).toList();
     halfDone.forEach(this::changes);
     record.cut().stream().filter(intent -> halfDone.stream().noneMatch(node -> last(node).stream().anyMatch(

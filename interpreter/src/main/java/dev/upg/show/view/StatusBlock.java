@@ -72,7 +72,7 @@ public final class StatusBlock {
 
   static List<String> lines(Caveats caveats, Screen screen) {
     var block = new StatusBlock(screen);
-    caveats.forEach((title, texts) -> block.rows(title, texts, Style.YELLOW));
+    caveats.forEachVisible((title, texts) -> block.rows(title, texts, Style.YELLOW));
     return block.lines;
   }
 

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -152,7 +153,7 @@ final class Summary {
   private Table nodes(List<ClusterStatus.Node> nodes) {
     var states = nodes.stream().collect(Collectors.toMap(ClusterStatus.Node::name, node -> node));
     rows.values().forEach(Row::leftSomethingOut);
-    boolean hasVersions = rows.values().stream().anyMatch(row -> !version(row).isEmpty());
+    boolean hasVersions = rows.values().stream().anyMatch(row -> row.before.isPresent() || row.after.isPresent());
     var table = new Table("node", "result", hasVersions ? "version" : "", "time", "steps");
     rows.forEach((name, row) -> {
       var node = states.getOrDefault(name,
@@ -162,8 +163,9 @@ final class Summary {
           isExcluded
               ? new Cell(row.isUpToDate ? "up to date" : "skipped", Style.DIM)
               : new Cell(node.label(), StatusBlock.style(node)),
-          Cell.of((row.after.isEmpty() && row.before.isPresent() && node.changedSince() ? "was " : "")
-              + version(row)),
+          Cell.of(row.before.isPresent() || row.after.isPresent() || (hasVersions && !isExcluded)
+              ? version(row, node)
+              : ""),
           Cell.of(row.took.isZero() ? "" : TimeText.whole(row.took)),
           Cell.of(isExcluded && !row.isUpToDate ? "excluded by `where`" : String.join(", ", row.steps)));
     });
@@ -224,13 +226,23 @@ final class Summary {
     }
   }
 
-  private String version(Row row) {
+  private String version(Row row, ClusterStatus.Node node) {
     var before = row.before.map(Cells::oneLine);
     var after = row.after.map(Cells::oneLine);
+    var running = observed.map(end -> end.versions().get(node.name())).map(Cells::oneLine).orElse("");
+    if (!running.isEmpty() && !isReleaseOf(after.orElse(""), running)) {
+      after = Optional.of(running);
+    }
     if (before.isPresent() && after.isPresent() && !before.equals(after)) {
       return before.get() + " " + screen.arrow() + " " + after.get();
     }
-    return after.or(() -> before).orElse("");
+    boolean isStale = running.isEmpty() && node.changedSince();
+    return after.or(() -> before).map(last -> isStale ? "was " + last : last).orElse("");
+  }
+
+  /** Whether a reported version is the running one, perhaps with the epoch and revision of its package. */
+  private static boolean isReleaseOf(String reported, String running) {
+    return reported.matches("(\\d+:)?" + Pattern.quote(running) + "([-+~].*)?");
   }
 
   private Row row(String node) {
