@@ -27,12 +27,15 @@ class EtcdRefusedPortTest {
     try (var listening = new ServerSocket(0, 5, loopback); var refusing = new Socket()) {
       refusing.bind(new InetSocketAddress(loopback, 0));
       var endpoint = scheme + "://127.0.0.1:" + (refuses ? refusing.getLocalPort() : listening.getLocalPort());
-      new OnThisMachine("""
-          playbook "etcd"
-          use etcd
-          inventory { group host: etcd.Member { nodes 1; port: int = 0; etcdctl_options: string = ""; endpoint: string? = "URL" } }
-          %s
-          """.replace("URL", endpoint)).said(home, "require etcd.cluster(host).status(host[0]) == none");
+      new OnThisMachine(
+          """
+              playbook "etcd"
+              use etcd
+              inventory { group host: etcd.Member { nodes 1; port: int = 0; etcdctl_options: string = ""; endpoint: string? = "URL" } }
+              %s
+              """
+              .replace("URL", endpoint))
+          .said(home, "require etcd.cluster(host).status(host[0]) == none");
       assertEquals("--endpoints " + endpoint + " endpoint status -w json"
           + (refuses ? " --dial-timeout=100ms --command-timeout=100ms" : ""),
           Files.readString(home.resolve("arguments")).strip());

@@ -49,7 +49,9 @@ class InterruptedInstallTest {
       var home = home(isRollback);
       var run = new ResumableStatements(home, "package", isRollback ? PUT_BACK : REPLACE);
       count++;
-      if (run.run(killAfterRename("echo >> '%1$s'; [ $(wc -l < '%1$s') = %2$d ]".formatted(home.resolve("renames"), count)))
+      if (run
+          .run(
+              killAfterRename("echo >> '%1$s'; [ $(wc -l < '%1$s') = %2$d ]".formatted(home.resolve("renames"), count)))
           .isEmpty()) {
         break;
       }
@@ -94,10 +96,12 @@ class InterruptedInstallTest {
       zip.putNextEntry(new ZipEntry("server/dolphindb"));
       zip.write('2');
     }
-    var run = new ResumableStatements(folder, "dolphindb_server", "dolphindb_server.upgrade(node, version(\"3.00.1\"))");
+    var run = new ResumableStatements(folder, "dolphindb_server",
+        "dolphindb_server.upgrade(node, version(\"3.00.1\"))");
     assertNotEquals("", run.run("bash() { command bash \"$@\"; kill -KILL $$; }"));
     shell(folder, "cp /bin/sh dolphindb; chmod +x dolphindb");
-    var server = new ProcessBuilder("./dolphindb", "-c", "read line", "-mode", "single").directory(folder.toFile()).start();
+    var server = new ProcessBuilder("./dolphindb", "-c", "read line", "-mode", "single").directory(folder.toFile())
+        .start();
     try {
       var refusal = run.run("");
       assertTrue(refusal.contains("so its files can't be copied or replaced"), refusal);

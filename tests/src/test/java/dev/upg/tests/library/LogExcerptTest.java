@@ -69,7 +69,8 @@ class LogExcerptTest {
   void onlyThisStartCountsAlsoWithBusybox(String log, String script) throws IOException {
     var failure = start("log: \"" + log + "\"", "cd logs; " + script)
         .run("if [ -e start ] && command -v busybox > /dev/null; then " + BUSYBOX + "fi");
-    assertEquals("ERROR new", excerpt(failure).lines().filter(line -> !line.startsWith("(from")).findFirst().orElseThrow());
+    assertEquals("ERROR new",
+        excerpt(failure).lines().filter(line -> !line.startsWith("(from")).findFirst().orElseThrow());
     assertFalse(failure.contains("previous"), failure);
   }
 
@@ -88,7 +89,8 @@ class LogExcerptTest {
   }
 
   private ResumableStatements start(String field, String script) throws IOException {
-    Files.writeString(Files.createDirectories(home.resolve("logs")).resolve("kv.log"), "FATAL of the previous process\n");
+    Files.writeString(Files.createDirectories(home.resolve("logs")).resolve("kv.log"),
+        "FATAL of the previous process\n");
     Files.writeString(home.resolve("start"), script);
     return new ResumableStatements(home, "service", """
         let server = service.Service(node, "kv", node.home, ["no-such-kv"], start_command: "sh start", %s)

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-
 /**
  * The scripts of {@code package.place} and {@code package.replace}, ended before their commands: whatever was done by then, the next
  * run comes to the new version, and nothing of the user's is lost. A usual build tries one command that a seed chooses, a thorough one each third, or each with
@@ -234,7 +233,8 @@ class PackageCutTest {
     try (var files = Files.list(home.resolve(".packages"))) {
       var names = files.map(file -> file.getFileName().toString()).filter(name -> !name.startsWith("old-")).sorted()
           .toList();
-      var known = List.of(shape.name() + ".tar.gz", "current", "history", "installed", "previous", "replaced", "gone").stream()
+      var known = List.of(shape.name() + ".tar.gz", "current", "history", "installed", "previous", "replaced", "gone")
+          .stream()
           .sorted().toList();
       assertTrue(known.containsAll(names), () -> "killed before step " + at + ": " + names);
     }

@@ -30,7 +30,8 @@ class ResumeQuestionsTest {
       for (var name : library.libraryModules()) {
         var module = library.load(name);
         Children.walk(module.unit(), node -> {
-          if (node instanceof Declaration.Function function && (isAskingNative(function) || asks(function, module, asking))) {
+          if (node instanceof Declaration.Function function
+              && (isAskingNative(function) || asks(function, module, asking))) {
             asking.add(location(function));
             found.add(name + "." + function.name().text());
           } else if (node instanceof Declaration.Scope scope && asks(scope, module, asking)) {
@@ -50,8 +51,10 @@ class ResumeQuestionsTest {
 
   private static boolean asks(Declaration declaration, CheckedModule module, Set<String> asking) {
     return Children.any(declaration, node -> switch (node) {
-      case Expression.RemoteCommand command -> command.changes() && command.onResume().orElse(OnResume.ASK) == OnResume.ASK;
-      case Expression.Call call -> module.called(call).filter(callee -> asking.contains(location(callee.declaration()))).isPresent();
+      case Expression.RemoteCommand command ->
+        command.changes() && command.onResume().orElse(OnResume.ASK) == OnResume.ASK;
+      case Expression.Call call ->
+        module.called(call).filter(callee -> asking.contains(location(callee.declaration()))).isPresent();
       default -> false;
     });
   }

@@ -130,7 +130,8 @@ class ServiceTest {
         """;
     var journal = new ListJournal();
     var broken = Files.createFile(home.resolve("broken"));
-    var failure = List.of("kv on host-1 exited after it was started: unknown option\nIts log ends with:\nunknown option");
+    var failure = List
+        .of("kv on host-1 exited after it was started: unknown option\nIts log ends with:\nunknown option");
     assertEquals(failure, resume(journal, statements));
     assertEquals(failure, resume(journal, statements));
     Files.delete(broken);

@@ -55,7 +55,8 @@ final class RenamingTest {
             "## @step backup\n" + PROBE),
         new Shape("destroys-data", "confirm \"${NAME(db[0])}?\"; foreach n in db { remote n \"redis-cli flushall\" }",
             TEXT, "fun NAME(n: node) -> string { return \"Delete all keys\" }"),
-        new Shape("weak-gate", "foreach n in db { remote n \"systemctl restart db\"; wait until NAME(db[0]) timeout 1m }",
+        new Shape("weak-gate",
+            "foreach n in db { remote n \"systemctl restart db\"; wait until NAME(db[0]) timeout 1m }",
             PROBE, "## @gate\n" + PROBE),
         new Shape("no-precondition", "require NAME(db[0]); foreach n in db { cycle(n) }", disk, "## @gate\n" + disk));
   }

@@ -170,7 +170,8 @@ final class Upg {
     }
     var options = options(line, Optional.of(run));
     var muted = new Terminal(front.invocation, front.cluster, front.waiting);
-    bind(StoredPlaybook.of(run).orElseThrow().playbook().text(), line, Map.copyOf(options.settings()), line.limit(), muted)
+    bind(StoredPlaybook.of(run).orElseThrow().playbook().text(), line, Map.copyOf(options.settings()), line.limit(),
+        muted)
         .ifPresent(bound -> session(request(bound, options, Optional.of(run.onlyHarmful()), store, Optional.empty()),
             muted, clock));
     if (muted.sawBug) {
