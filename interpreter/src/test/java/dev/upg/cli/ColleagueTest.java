@@ -54,7 +54,7 @@ final class ColleagueTest {
   void aRollbackWithoutRunsLeadsToTheDirectoryThatHasThem() throws IOException {
     var run = failUpgrade("", "");
     assertEnds(colleague.run("rollback"), 2, "No runs found", "add `-i INVENTORY`");
-    assertEnds(colleague.run("rollback", "-i", "../first/hosts.ini"), 2, "down: kv-2", "In " + root.resolve("first"),
+    assertEnds(colleague.run("rollback", "-i", "hosts.ini"), 2, "down: kv-2", "In " + root.resolve("first"),
         "To return kv-2, kv-1 to 1.0, run `upg rollback " + run + "` there.");
     assertEquals(Set.of(run), store.lockHolders());
   }

@@ -51,6 +51,17 @@ final class RollbackChainTest {
   }
 
   @Test
+  void anAbortLeadsToTheRollbackAndThatToACanaryOfAnotherVersion() throws IOException {
+    var canary = upgrade("1.9 --limit kv-1");
+    store.touch("kv-2/broken-2.0");
+    var run = runName(upg(3, session, UPGRADE));
+    store.start("2.0", "2.0", "1.0");
+    assertEnds(session.run("abort"), 0, "`upg rollback " + run + "`");
+    assertEnds(session.run("show"), 0, "`upg rollback " + run + "`");
+    assertEnds(session.run("rollback", "--yes"), 0, "Not on 1.0 yet: kv-1", "`upg rollback " + canary + "`");
+  }
+
+  @Test
   void oneAnswerLeadsThroughAllRunsAndNoFurther() throws IOException {
     upgrade("1.1");
     upgrade("2.0 --limit kv-2");

@@ -15,10 +15,12 @@ import dev.upg.cli.running.LockSearch;
 import dev.upg.cli.running.Rollback;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.EarlierRuns;
+import dev.upg.run.session.RollbackAdvice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,7 +150,23 @@ abstract class ContinueCommand extends Subcommand {
   /** @param given the parameters of {@code --set} */
   int execute(RunStore store, Continuation continuation, Map<String, String> given)
       throws IOException, EarlierRuns.Unavailable {
-    return continueRun(store, continuation, given);
+    int status = continueRun(store, continuation, given);
+    if (status == Exit.FINE && continuation.aborting() && continuation.record().wayBack().isPresent()
+        && policy.policy(environment).format() != Format.json) {
+      offerRollback(store, continuation.folder().name());
+    }
+    return status;
+  }
+
+  private void offerRollback(RunStore store, String aborted) {
+    try {
+      for (var files : store.list(aborted)) {
+        RollbackAdvice.after(RunRecord.of(files), store).map(Cells::visible).ifPresent(environment.err()::println);
+      }
+      environment.err().flush();
+    } catch (IOException unavailable) {
+      // The abort has succeeded, and `upg show` has the same advice.
+    }
   }
 
   private int continueRun(RunStore store, Continuation continuation, Map<String, String> given)

@@ -30,10 +30,9 @@ public record LockSearch(Environment environment, List<Path> inventories, RunOpt
     var inventory = Inventories.read(inventories, use, environment, diagnostics);
     var messages = diagnostics.sorted();
     if (inventory.isPresent() && !diagnostics.hasErrors()) {
-      var files = inventories.stream().map(file -> environment.resolve(file).toAbsolutePath().normalize()).toList();
       try (var connector = Transports.connector(access.transport().orElse(Transport.auto),
           access.sshConfig().map(environment::resolve), prompt)) {
-        messages = ForeignLocks.describe(inventory.get(), files, environment.variable().apply(LockNode.FOLDER),
+        messages = ForeignLocks.describe(inventory.get(), environment.variable().apply(LockNode.FOLDER),
             connector, store);
       }
     }

@@ -211,6 +211,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
     var again = options.practice().isPresent()
         ? ClusterStatus.Command.AGAIN.text()
         : request.command(run.record(), own.get().program());
+    var notStarted = "The rollback was not started. Fix the cause, then: " + again;
     // A program that reads events gets no plan, and resumes a rollback whose preflight has failed.
     boolean isForPeople = options.policy().format() == RunOptions.Format.text;
     if (isForPeople && options.policy().verbosity() > 0) {
@@ -219,7 +220,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
           .plan(preparation, own.get(), target, signals);
       preparation.display().progress("\n");
       if (planned != Exit.FINE) {
-        environment().refuse("The rollback was not started. Fix the cause, then: " + again);
+        environment().refuse(notStarted);
         return planned == Exit.PROBLEMS ? Exit.REFUSED : planned;
       }
     } else {
@@ -232,8 +233,12 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
     var refusal = isForPeople
         ? Optional.of(new RollbackRefusal(again, outline.down()))
         : Optional.<RollbackRefusal>empty();
-    return rollback.run(own.get(), target, signals, store, Optional.empty(),
+    int status = rollback.run(own.get(), target, signals, store, Optional.empty(),
         Optional.of(undone(run, request.goal(), refusal)));
+    if (status == Exit.REFUSED && !rollback.hasBegun()) {
+      preparation.display().progress(notStarted);
+    }
+    return status;
   }
 
   private boolean isConfirmed(String question, RunDisplay display, RunRecord run) throws InterruptedException {

@@ -30,6 +30,7 @@ final class NoteNatives {
     natives.put("service.is_confirmed", call -> Value.bool(call.isConfirmed(call.text(0))));
     natives.put("service.undoes_run", call -> Value.bool(call.undoesRun()));
     natives.put("service.is_postponed", call -> Value.bool(call.isPostponed(call.node(0))));
+    natives.put("service.was_left_down", call -> Value.bool(call.wasLeftDown(call.node(0))));
     natives.put("service.is_selected", call -> Value.bool(call.isSelected(call.node(0))));
   }
 

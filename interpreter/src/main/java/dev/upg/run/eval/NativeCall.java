@@ -174,6 +174,10 @@ public final class NativeCall {
     return frame.program().bound().undone().filter(run -> run.postponed().contains(node.name())).isPresent();
   }
 
+  public boolean wasLeftDown(Value.NodeRef node) {
+    return frame.program().bound().undone().filter(run -> run.down().contains(node.name())).isPresent();
+  }
+
   public Value discardAnswers() {
     frame.discardAnswers();
     return Value.NOTHING;

@@ -70,10 +70,10 @@ public record WayBack(String playbook, Map<String, Map<String, String>> nodes, M
     return !differ(former(node), Optional.of(version)) || parameter(node).equals(Optional.of(version));
   }
 
-  /** Empty if the nodes return to several versions. */
-  public Optional<String> commonVersion() {
-    var versions = nodes.keySet().stream().flatMap(node -> former(node).stream()).distinct().toList();
-    return versions.size() == 1 ? Optional.of(versions.getFirst()) : Optional.empty();
+  /** The oldest of the versions that the nodes return to. */
+  public Optional<String> oldestVersion() {
+    return nodes.keySet().stream().flatMap(node -> former(node).stream()).filter(Version::isValid)
+        .min(Comparator.comparing(Version::parse));
   }
 
   public static boolean isSame(String one, String other) {

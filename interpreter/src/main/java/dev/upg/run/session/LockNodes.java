@@ -1,6 +1,5 @@
 package dev.upg.run.session;
 
-import dev.upg.inventory.Inventory;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.lock.ClusterLock;
@@ -11,7 +10,6 @@ import dev.upg.transport.host.Connector;
 import dev.upg.transport.host.HostAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -31,12 +29,12 @@ import java.util.zip.CRC32C;
  */
 final class LockNodes {
   /** Of each group, so that playbooks that share a group see each other. */
-  private static final int NODES_OF_A_GROUP = 3;
+  static final int NODES_OF_A_GROUP = 3;
   /** So many nodes of each group are locked whatever the limit. A run on a few nodes of a large group doesn't connect to all. */
   private static final int ALWAYS_LOCKED = 32;
 
   /** The file's name on nodes that are reached by SSH. */
-  private static final String MACHINE = "machine";
+  static final String MACHINE = "machine";
   /** The fact with the file's name on this machine. */
   static final String LOCAL_LOCK = "local-lock";
 
@@ -66,28 +64,13 @@ final class LockNodes {
 
   /** A run in a store records the name, because the process that resumes it may have the inventory at another path. */
   static String localLock(RunRequest request) {
-    var names = request.store().cluster().map(Stream::of)
-        .orElseGet(() -> request.inventories().stream().map(file -> request.absolute(file).toString()));
-    return request.continuation().or(() -> request.rollsBack().map(RolledBack::run))
-        .map(run -> run.contents().opened().facts().get(LOCAL_LOCK)).orElseGet(() -> localLock(names));
-  }
-
-  private static String localLock(Stream<String> names) {
     var sum = new CRC32C();
-    names.forEach(name -> sum.update(name.getBytes(StandardCharsets.UTF_8)));
-    return "inventory-%08x".formatted(sum.getValue());
-  }
-
-  /** Where a run of any playbook with this inventory has its lock. On this machine, the inventory's absolute paths name the file. */
-  static List<LockNode> ofInventory(Inventory inventory, List<Path> files, Optional<String> folder,
-      Connector connector) {
-    var local = localLock(files.stream().map(Path::toString));
-    var first = new LinkedHashMap<String, HostAddress>();
-    inventory.groups().values().stream().flatMap(group -> group.stream().limit(NODES_OF_A_GROUP))
-        .filter(node -> node.unusable().isEmpty()).forEach(node -> first.put(node.name(), node.address()));
-    return first.entrySet().stream().map(node -> node.getValue().local()
-        ? new LockNode(node.getKey(), local, connector.host(node.getValue()), folder)
-        : new LockNode(node.getKey(), MACHINE, connector.host(node.getValue()), Optional.empty())).toList();
+    request.store().cluster().map(Stream::of)
+        .orElseGet(() -> request.inventories().stream().map(file -> request.absolute(file).toString()))
+        .forEach(name -> sum.update(name.getBytes(StandardCharsets.UTF_8)));
+    return request.continuation().or(() -> request.rollsBack().map(RolledBack::run))
+        .map(run -> run.contents().opened().facts().get(LOCAL_LOCK))
+        .orElse("inventory-%08x".formatted(sum.getValue()));
   }
 
   /**
@@ -136,7 +119,12 @@ final class LockNodes {
   private LockNode local(Value.NodeRef node, String key) {
     return known.computeIfAbsent(List.of(node.name(), key), absent -> new LockNode(node.name(), key,
         connector.host(bound.address(node)), folder,
-        inventory + "." + node.name().replaceAll("[^\\w.-]", "_") + ".last"));
+        inventory + recordSuffix(node.name())));
+  }
+
+  /** Follows the inventory's key in the name of a local node's record. */
+  static String recordSuffix(String node) {
+    return "." + node.replaceAll("[^\\w.-]", "_") + ".last";
   }
 
   /** Whether a lock is on this machine, and belongs to a run whose working directory has been deleted. Nobody can resume that. */

@@ -43,7 +43,10 @@ public record RollbackAdvice(RunRecord run, RunStore store) {
   }
 
   private Optional<String> other() throws IOException {
-    var step = new VersionHistory(run, store).latest().filter(found -> !found.name().equals(name()));
+    return offer(new VersionHistory(run, store).latest().filter(found -> !found.name().equals(name())));
+  }
+
+  private Optional<String> offer(Optional<VersionHistory.Step> step) throws IOException {
     if (step.isEmpty() || obstacle(step.get().run()).isPresent()) {
       return Optional.empty();
     }
@@ -56,7 +59,7 @@ public record RollbackAdvice(RunRecord run, RunStore store) {
    * @param goal that of {@code --to}
    */
   public Optional<String> rest(Optional<String> goal) throws IOException {
-    var version = goal.or(() -> run.wayBack().flatMap(WayBack::commonVersion));
+    var version = goal.or(() -> run.wayBack().flatMap(WayBack::oldestVersion));
     if (version.isEmpty()) {
       return Optional.empty();
     }
@@ -87,8 +90,14 @@ public record RollbackAdvice(RunRecord run, RunStore store) {
     return Optional.of(state + "To return " + (nodes.size() == 1 ? "it" : "them") + " too: `" + command + "`");
   }
 
-  /** For {@code upg show}: the {@link #rest} after a rollback, from its record or from that of the run that it has undone. */
+  /** For a run that has ended: its rollback if it was aborted, or the {@link #rest} if it is a rollback or has had one. */
   public static Optional<String> after(RunRecord shown, RunStore store) throws IOException {
+    if (shown.state() == RunRecord.State.ABORTED && (shown.rollsBack().isPresent() || !RolledBack.left(shown).isEmpty())) {
+      var cluster = store.ofCluster(shown.folder());
+      var upgrade = shown.rollsBack().orElse(shown.folder().name());
+      return new RollbackAdvice(shown, cluster)
+          .offer(new VersionHistory(shown, cluster).latest().filter(step -> step.name().equals(upgrade)));
+    }
     var undone = shown.rollsBack().isPresent() ? store.list(shown.rollsBack().get()) : List.of(shown.folder());
     if (undone.isEmpty() || RolledBack.returned(undone.getFirst()).isEmpty()) {
       return Optional.empty();

@@ -270,6 +270,30 @@ class RollingTest extends ToyServers {
   }
 
   @Test
+  void aRollbackUndoesBothArchivesOfAResumedRun() throws IOException {
+    Files.createFile(folder.resolve("c/broken-2.0"));
+    Files.createFile(folder.resolve("c/broken-2.1"));
+    assertEnds(install("2.0"), FAILED);
+    var session = new Session(folder);
+    assertEnds(session.run("resume", "--set", "version=2.1", "--set", "archive=" + archive("2.1"), "--accept-changes",
+        "--edited", "rerun"), FAILED);
+    assertEquals("2.1\n", Files.readString(folder.resolve("c/installed")));
+    assertEnds(session.run("rollback", "--yes"), 0, "running now  a, b, c: 1.0");
+  }
+
+  @Test
+  void aServerThatHangsInItsStartIsRolledBack() throws IOException {
+    assertEnds(upgrade("echo $VERSION | sed /2.0/d > installed", "--set", "heal_timeout=20s"), FAILED, "returns b to 1.0");
+    assertEnds(session.run("rollback", "--yes"), 0, "running now  a, b, c: 1.0");
+  }
+
+  @Test
+  void aRollbackDoesNotStartTheFilesOfAnInstallCommandAgain() throws IOException {
+    Files.createFile(folder.resolve("b/broken-2.0"));
+    assertEnds(upgrade("echo 2.0 > installed", "--on-failure", "rollback"), FAILED, "[nothing-to-restore]");
+  }
+
+  @Test
   void aRollbackRunsTheInstallCommandUnlessThatNamesTheNewVersion() throws IOException {
     Files.createFile(folder.resolve("c/broken-2.0"));
     assertEnds(upgrade(INSTALL, "--on-failure", "rollback"), FAILED, "running now  a, b, c: 1.0", "was rolled back");
