@@ -24,7 +24,8 @@ record RollbackOutline(RollbackRequest request, List<Step> steps, List<ClusterSt
     var byProof = down.stream().collect(Collectors.partitioningBy(
         node -> node.detail().equals(Optional.of(ClusterStatus.Detail.DOWN)),
         Collectors.mapping(ClusterStatus.Node::name, Collectors.toList())));
-    addRow("already down", byProof.getOrDefault(true, List.of()), lines);
+    var proven = byProof.getOrDefault(true, List.of());
+    addRow("already down", proven.isEmpty() ? proven : List.of("when the run ended: " + Names.of(proven)), lines);
     addRow("may be down", byProof.getOrDefault(false, List.of()), lines);
     for (var step : steps) {
       addRow("returns", List.of(request.way(step).text() + ", undoing run " + step.name()), lines);

@@ -107,6 +107,21 @@ class PackageTest {
   }
 
   @Test
+  void theVersionBeforeAnArchiveIsFoundThroughLaterRestores() throws Exception {
+    var two = archive("two.tar.gz", "server-2/bin/server");
+    var three = archive("three.tar.gz", "server-3/bin/server");
+    var replace = "package.replace(here, archive, into, keep: 9)";
+    assertDone(here.run(two, home, replace));
+    var one = old().getFirst().getFileName().toString();
+    for (int i = 0; i < 2; i++) {
+      assertDone(here.run(three, home, replace + "\npackage.put_back(here, package.previous(here, into) ?? \"\", into)"));
+    }
+    var find = "say package.kept_before(here, into, [package.sha256(archive)]) ?? \"nothing\"";
+    assertEquals(List.of(one), here.run(two, home, find).said());
+    assertEquals(List.of("nothing"), here.run(three, home, find).said());
+  }
+
+  @Test
   void anArchiveWithoutATopFolderIsTakenAsItIs() throws Exception {
     var archive = archive("it's \"two\".tar", "bin/server", "lib/x.so");
     assertDone(here.run(archive, home, REPLACE));

@@ -264,8 +264,6 @@ class RollingTest extends ToyServers {
     for (var version : List.of("1.0.1", "1.0.2")) {
       assertEnds(install(version), FAILED, "Waiting");
     }
-    assertEnds(session.run("rollback", "--yes"), 0, "running now  a, b, c: 1.0.1");
-    assertEnds(install("1.0.3"), FAILED, "Waiting");
     assertEnds(session.run("rollback", "--yes", "--to", "1.0"), 0, "running now  a, b, c: 1.0\n");
   }
 

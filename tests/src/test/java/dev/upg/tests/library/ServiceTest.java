@@ -278,7 +278,7 @@ class ServiceTest {
     Files.writeString(home.resolve("version"), "2");
     Files.writeString(home.resolve(".packages/current"), "again old-2\n");
     var statements = """
-        let release = service.rollback([server], "1").with(undoes: "abc")
+        let release = service.Release(version("1"), kind: "rollback", undoes: "abc")
         probe version_in(node: node, folder: path) -> version? { return (probe node in folder "cat version").stdout.version() }
         let found = server.check_rollback(release, version("2"), folder -> version_in(host[0], folder), searches: %s)
         say "[${found.map(one -> one.code).join(" ")}]"
