@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 
 /** The runs that {@code upg rollback --to VERSION} undoes. It starts only if the journals show a way for every selected node. */
 public record RollbackRoute(String version, VersionHistory history, VersionHistory.Route route, RunStore store) {
-  /** @param run any run of the cluster */
+  /** Finds the route for the cluster of this run. */
   public static RollbackRoute of(String version, RunRecord run, RunStore store, Predicate<String> isSelected)
       throws IOException {
     var history = new VersionHistory(run, store);

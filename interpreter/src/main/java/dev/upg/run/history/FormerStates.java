@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
 
 /** Follows what the nodes ran before the run, and what keeps them from returning to it. */
 final class FormerStates {
+  private static final String UNKNOWN = "unknown";
+
+  private final Map<String, List<String>> installed = new HashMap<>();
   private Optional<String> playbook = Optional.empty();
   /** Has each node whose version was reported, also if it had none. */
   private final Map<String, Map<String, String>> parameters = new HashMap<>();
@@ -40,6 +43,7 @@ final class FormerStates {
         seen.before().ifPresent(version -> reported.putIfAbsent(seen.node(), version));
       }
       case Moment.RollbackParameter parameter -> of(parameter.node()).put(parameter.name(), parameter.value());
+      case Moment.Installing files -> installed.computeIfAbsent(files.node(), any -> new ArrayList<>()).add(files.archive().orElse(UNKNOWN));
       case Moment.NoRollback obstacle -> obstacles.put(obstacle.node(), obstacle.reason());
       case Moment.Finalizing begun -> isFinalizing = true;
       case Moment.Closed closed -> inherited.clear();
@@ -52,6 +56,18 @@ final class FormerStates {
     return parameters.computeIfAbsent(node, any -> new TreeMap<>());
   }
 
+  /** A resume may have installed something else than the run first recorded. */
+  private Map<String, String> returning(String node) {
+    var all = new HashMap<>(parameters.getOrDefault(node, Map.of()));
+    var sums = installed.getOrDefault(node, List.of());
+    if (sums.contains(UNKNOWN) && all.containsKey(WayBack.VERSION)) {
+      all.put(WayBack.UNDOES, UNKNOWN);
+    } else if (!sums.isEmpty() && !all.getOrDefault(WayBack.UNDOES, UNKNOWN).equals(UNKNOWN)) {
+      all.put(WayBack.UNDOES, String.join(" ", sums));
+    }
+    return Map.copyOf(all);
+  }
+
   Optional<WayBack> wayBack(List<NodeState> nodes, List<ChangeAttempt> attempts) {
     // A node's own changes are only those of its turns.
     var takenDown = attempts.stream().filter(attempt -> attempt.wasSent() && attempt.intent.meaning().takesDown())
@@ -61,7 +77,7 @@ final class FormerStates {
         .filter(
             node -> !node.isGivenUp() && (node.status().state() == State.MAY_BE_DOWN || isWorkedOn(node, takenDown)))
         .sorted(Comparator.comparing(node -> !node.isLeftDown()))
-        .forEach(node -> changed.put(node.name(), Map.copyOf(parameters.getOrDefault(node.name(), Map.of()))));
+        .forEach(node -> changed.put(node.name(), returning(node.name())));
     var obstacle = finalized(attempts).map(what -> "the run " + what)
         .or(() -> obstacles.entrySet().stream().filter(one -> changed.containsKey(one.getKey()))
             .map(Map.Entry::getValue).findFirst());

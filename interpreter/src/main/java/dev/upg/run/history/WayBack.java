@@ -37,6 +37,8 @@ public record WayBack(String playbook, Map<String, Map<String, String>> nodes, M
   public static final String INHERITED = "inherited ";
   /** The parameter that gets a node's former version. */
   public static final String VERSION = "version";
+  /** The library's parameter with the SHA-256 of each archive that the run has installed on a node, or {@code unknown}. */
+  public static final String UNDOES = "undoes";
 
   public WayBack only(Collection<String> selected) {
     var some = new LinkedHashMap<>(nodes);

@@ -128,6 +128,14 @@ public sealed interface Moment extends Entry.Unplaced {
     }
   }
 
+  /** A node's files are about to be replaced: by the archive with this SHA-256, or by a command that a rollback can't reuse. */
+  record Installing(Instant at, String node, Optional<String> archive) implements Once {
+    @Override
+    public List<Object> subject() {
+      return List.of(node, archive);
+    }
+  }
+
   /** Finalizing begins with a change that means something else, such as a restart. */
   record Finalizing(Instant at) implements Once {
     @Override

@@ -48,7 +48,7 @@ public final class VersionHistory {
   /** The latest first, each with the nodes that no rollback has returned. */
   private final List<Step> runs = new ArrayList<>();
 
-  /** @param anchor any run of the cluster. This process must not have a journal open: reading it would release its file lock */
+  /** For the cluster of this run. This process must not have a journal open: reading it would release its file lock. */
   public VersionHistory(RunRecord anchor, RunStore store) throws IOException {
     this.anchor = anchor;
     if (!anchor.isPractice()) {

@@ -161,7 +161,7 @@ final class WorstCaseTest {
     assertEquals(
         Set.of("package.sha256", "package.contents", "package.damage", "report.version", "report._emit", "time.now",
             "time.refresh", "package.entries", "package.listing",
-            "report.rollback_with", "report.no_rollback", "service.is_selected",
+            "report.rollback_with", "report.no_rollback", "report.installing", "service.is_selected",
             "service.is_confirmed", "service.has_operator", "service.undoes_run", "service.is_postponed",
             "service.declares", "service.was_left_down",
             "report._accept", "report._has_changed", "report._reason", "service._local_matches", "service._top_level",
