@@ -87,16 +87,17 @@ final class SecondAttemptTest extends CommandsInFolder {
   void theTableHasTheVersionsObservedAtTheEnd() throws IOException {
     write("kv-1", "1.0");
     write("kv-2", "1.0");
-    playbook("""
-        param version: version
-        probe running(node: node) -> version { return (probe node "cat DIR/${node.name}").stdout.trim().version() }
-        ## @status
-        probe status() -> report.Status { return report.Status(kv.map(node -> report.Running(node.name, running(node))), []) }
-        foreach node in kv {
-          report.version(node, from: running(node))
-          remote node "echo ${version} > DIR/${node.name}"
-        }
-        """);
+    playbook(
+        """
+            param version: version
+            probe running(node: node) -> version { return (probe node "cat DIR/${node.name}").stdout.trim().version() }
+            ## @status
+            probe status() -> report.Status { return report.Status(kv.map(node -> report.Running(node.name, running(node))), []) }
+            foreach node in kv {
+              report.version(node, from: running(node))
+              remote node "echo ${version} > DIR/${node.name}"
+            }
+            """);
     write("a.upg", "## @rollback a.upg\n" + Files.readString(folder.resolve("a.upg")));
     assertEnds(run("run", "a.upg", "-i", "hosts.ini", "--set", "version=2.0"), Exit.FINE);
     assertEnds(run("rollback", "--yes"), Exit.FINE, "kv-1  done    2.0 → 1.0");
@@ -119,13 +120,14 @@ final class SecondAttemptTest extends CommandsInFolder {
   @Thorough
   void aServerThatWasSeenToExitIsStartedWithoutWaiting() throws IOException {
     write("kv.log", "");
-    play("""
-        foreach node in kv {
-          let server = service.Service(node, "kv", "DIR", ["no-such-server"], log: "DIR/kv.log", start_command: "echo start >> log")
-          server.start()
-          wait until server.alive() timeout 1m
-        }
-        """);
+    play(
+        """
+            foreach node in kv {
+              let server = service.Service(node, "kv", "DIR", ["no-such-server"], log: "DIR/kv.log", start_command: "echo start >> log")
+              server.start()
+              wait until server.alive() timeout 1m
+            }
+            """);
     var events = run("resume", "--format", "json").out();
     assertEquals("start start", changes());
     assertTrue(events.contains("Repeating: start"), events);

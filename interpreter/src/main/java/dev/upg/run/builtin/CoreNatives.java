@@ -45,7 +45,8 @@ final class CoreNatives {
         new Moment.RollbackParameter(call.now(), call.node(0).name(), call.text(1), call.maskedText(2).strip())));
     natives.put("report.no_rollback", call -> call
         .recordOnce(new Moment.NoRollback(call.now(), call.node(0).name(), Lines.oneLine(call.maskedText(1)))));
-    natives.put("report.installing", call -> call.recordOnce(new Moment.Installing(call.now(), call.node(0).name(), call.optional(1).map(Value::show))));
+    natives.put("report.installing", call -> call
+        .recordOnce(new Moment.Installing(call.now(), call.node(0).name(), call.optional(1).map(Value::show))));
     natives.put("report.remark", call -> call.recordOnce(new Moment.Remark(call.now(), line(call, 0), line(call, 1))));
     natives.put("report.longest",
         call -> call.recordOnce(new Moment.Measured(call.now(), line(call, 0), line(call, 1), call.duration(2))));

@@ -43,7 +43,8 @@ final class FormerStates {
         seen.before().ifPresent(version -> reported.putIfAbsent(seen.node(), version));
       }
       case Moment.RollbackParameter parameter -> of(parameter.node()).put(parameter.name(), parameter.value());
-      case Moment.Installing files -> installed.computeIfAbsent(files.node(), any -> new ArrayList<>()).add(files.archive().orElse(UNKNOWN));
+      case Moment.Installing files ->
+        installed.computeIfAbsent(files.node(), any -> new ArrayList<>()).add(files.archive().orElse(UNKNOWN));
       case Moment.NoRollback obstacle -> obstacles.put(obstacle.node(), obstacle.reason());
       case Moment.Finalizing begun -> isFinalizing = true;
       case Moment.Closed closed -> inherited.clear();

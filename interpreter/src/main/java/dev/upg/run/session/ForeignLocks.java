@@ -49,8 +49,10 @@ public final class ForeignLocks {
         .flatMap(parent -> Stream.ofNullable(new File(parent, "upg-lock").list())).flatMap(Stream::of).toList();
     for (var node : inventory.nodes().stream().filter(one -> one.address().local()).toList()) {
       var suffix = LockNodes.recordSuffix(node.name());
-      files.stream().filter(file -> file.endsWith(suffix)).map(file -> file.substring(0, file.length() - suffix.length()))
-          .forEach(key -> places.putIfAbsent(key, new LockNode(node.name(), key, connector.host(node.address()), folder)));
+      files.stream().filter(file -> file.endsWith(suffix))
+          .map(file -> file.substring(0, file.length() - suffix.length()))
+          .forEach(
+              key -> places.putIfAbsent(key, new LockNode(node.name(), key, connector.host(node.address()), folder)));
     }
     return List.copyOf(places.values());
   }

@@ -92,7 +92,8 @@ public record RollbackAdvice(RunRecord run, RunStore store) {
 
   /** For a run that has ended: its rollback if it was aborted, or the {@link #rest} if it is a rollback or has had one. */
   public static Optional<String> after(RunRecord shown, RunStore store) throws IOException {
-    if (shown.state() == RunRecord.State.ABORTED && (shown.rollsBack().isPresent() || !RolledBack.left(shown).isEmpty())) {
+    if (shown.state() == RunRecord.State.ABORTED
+        && (shown.rollsBack().isPresent() || !RolledBack.left(shown).isEmpty())) {
       var cluster = store.ofCluster(shown.folder());
       var upgrade = shown.rollsBack().orElse(shown.folder().name());
       return new RollbackAdvice(shown, cluster)

@@ -114,7 +114,8 @@ class PackageTest {
     assertDone(here.run(two, home, replace));
     var one = old().getFirst().getFileName().toString();
     for (int i = 0; i < 2; i++) {
-      assertDone(here.run(three, home, replace + "\npackage.put_back(here, package.previous(here, into) ?? \"\", into)"));
+      assertDone(
+          here.run(three, home, replace + "\npackage.put_back(here, package.previous(here, into) ?? \"\", into)"));
     }
     var find = "say package.kept_before(here, into, [package.sha256(archive)]) ?? \"nothing\"";
     assertEquals(List.of(one), here.run(two, home, find).said());

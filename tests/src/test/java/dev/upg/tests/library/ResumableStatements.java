@@ -22,14 +22,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A run on this machine that each further call resumes. Programs in {@code home} come first on the PATH, and waits take no time. */
 final class ResumableStatements {
-  private static final String PLAYBOOK = """
-      playbook "Resumable"
-      use %s
-      inventory { group host { nodes 1..; home: path } }
-      let node = host[0]
-      %%s
-      """;
-
   private final Path home;
   private final Program program;
   private final ListJournal journal = new ListJournal();
@@ -38,7 +30,13 @@ final class ResumableStatements {
   ResumableStatements(Path home, String module, String statements) throws IOException {
     var inventory = Files.writeString(home.resolve("hosts.ini"),
         "[host]\nhost-1 ansible_connection=local home='" + home + "'\n");
-    var compiled = new LibraryCase(inventory, PLAYBOOK.formatted(module)).program(statements, statements);
+    var compiled = new LibraryCase(inventory, """
+        playbook "Resumable"
+        use %s
+        inventory { group host { nodes 1..; home: path } }
+        let node = host[0]
+        %%s
+        """.formatted(module)).program(statements, statements);
     this.home = home;
     this.program = new Program(LibraryCase.bind(compiled, inventory, Map.of()), Natives.all());
   }

@@ -281,7 +281,8 @@ class RollingTest extends ToyServers {
 
   @Test
   void aServerThatHangsInItsStartIsRolledBack() throws IOException {
-    assertEnds(upgrade("echo $VERSION | sed /2.0/d > installed", "--set", "heal_timeout=20s"), FAILED, "returns b to 1.0");
+    assertEnds(upgrade("echo $VERSION | sed /2.0/d > installed", "--set", "heal_timeout=20s"), FAILED,
+        "returns b to 1.0");
     assertEnds(session.run("rollback", "--yes"), 0, "running now  a, b, c: 1.0");
   }
 
