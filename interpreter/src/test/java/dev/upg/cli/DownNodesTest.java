@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A hand-written rollback takes no second server down. */
@@ -126,6 +127,24 @@ final class DownNodesTest {
     servers.write("a2.bad-1.0", "");
     assertEnds(session.run("rollback", "--yes", "--format", "json"), 3, "UPG9023");
     assertEquals("a2=1.0", servers.changes());
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      SWAP                                        | 0.9 | 0 | a2=1.0 a1=1.0
+      try { SWAP } rescue problem { say problem } | 1.0 | 3 | a2=1.0
+      put(node)                                   | 1.0 | 3 | a2=1.0
+      """)
+  void withoutAWaitOnlyTheCommandThatHasFailedClearsANode(String body, String bad, int status, String changes) throws IOException {
+    var swap = "remote node in node.home \"sh put ${node.name} ${version} && test -e ${node.name}.up\"";
+    servers.write("a2.bad-2.0", "");
+    servers.write("a2.bad-" + bad, "");
+    servers.playbook("upgrade", "foreach node in app { report.version(node, from: running(node)); " + swap + " }");
+    servers.playbook("rollback", "foreach node in app { " + body.replace("SWAP", swap) + " }");
+    upg(3, session, "run upgrade.upg -i hosts.ini");
+    servers.changes();
+    upg(status, session, "rollback --yes");
+    assertEquals(changes, servers.changes());
   }
 
   @Test

@@ -284,6 +284,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
   private Bound.Undone facts(Continuation run, List<String> nodes, Optional<RunFiles> own) throws IOException {
     var later = LaterRuns.of(run.record(), store, own);
     return Bound.Undone.of(left(run), nodes, later.mayBeDown()).withUnconfirmed(later.unconfirmed())
+        .withFailedCommands(later.failedCommands())
         .withDown(later.unchecked().stream().filter(bound.addresses()::containsKey).toList());
   }
 

@@ -30,24 +30,29 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
    * @param down the nodes that the run, or an earlier rollback of it, may have left down
    * @param postponed the changed nodes that are left to another rollback
    * @param unconfirmed the nodes that the run has treated as up again, without proof
+   * @param failedCommands by node, the command whose failure is the only sign that it may be down
    */
-  public record Undone(List<String> down, Set<String> postponed, List<String> unconfirmed) {
+  public record Undone(List<String> down, Set<String> postponed, List<String> unconfirmed, Map<String, String> failedCommands) {
     /**
      * @param left the changed nodes that no rollback has returned yet
      * @param returning those of them that this one returns
      */
     public static Undone of(List<String> left, List<String> returning, List<String> down) {
       return new Undone(down.stream().filter(left::contains).toList(),
-          left.stream().filter(node -> !returning.contains(node)).collect(Collectors.toSet()), List.of());
+          left.stream().filter(node -> !returning.contains(node)).collect(Collectors.toSet()), List.of(), Map.of());
     }
 
     /** With more nodes that may be down, though they have been returned. */
     public Undone withDown(List<String> returned) {
-      return new Undone(Stream.concat(down.stream(), returned.stream()).distinct().toList(), postponed, unconfirmed);
+      return new Undone(Stream.concat(down.stream(), returned.stream()).distinct().toList(), postponed, unconfirmed, failedCommands);
     }
 
     public Undone withUnconfirmed(List<String> nodes) {
-      return new Undone(down, postponed, nodes);
+      return new Undone(down, postponed, nodes, failedCommands);
+    }
+
+    public Undone withFailedCommands(Map<String, String> commands) {
+      return new Undone(down, postponed, unconfirmed, commands);
     }
   }
 

@@ -1,12 +1,16 @@
 package dev.upg.run.eval;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.meaning.Availability;
 import dev.upg.language.meaning.Availability.Proof;
 import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
+import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.effect.Failure;
@@ -19,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -228,7 +233,7 @@ public record DownNodes(Frame frame) {
   }
 
   /** @throws Failure if the change may take a second server down */
-  void admit(Value.NodeRef target, Supplier<ChangeMeaning> classify, Span at) {
+  void admit(Value.NodeRef target, String command, Supplier<ChangeMeaning> classify, Span at) {
     if (all().isEmpty()) {
       return;
     }
@@ -263,6 +268,22 @@ public record DownNodes(Frame frame) {
     if (!isSetting || meaning.takesDown()) {
       own.forEach(one -> stateOf(one).changed(meaning));
     }
+    own.stream().filter(one -> isOnlyCheck(command, one)).forEach(one -> stateOf(one).foundUp());
+  }
+
+  /**
+   * A playbook without any wait relies on exit statuses. The command whose failure has put a node in doubt then clears it, unless it
+   * {@linkplain #failed fails} again. Only its numbers may differ, as a version does.
+   */
+  private boolean isOnlyCheck(String command, String node) {
+    var failed = frame.program().bound().undone().map(run -> run.failedCommands().get(node));
+    UnaryOperator<String> shape = text -> Lines.squeezed(text).replaceAll("\\d[\\d.]*", "0");
+    return failed.map(shape).equals(Optional.of(shape.apply(command))) && !ownTurns().isEmpty()
+        && stateOf(node).is(Progress.CHANGED) && stateOf(node).server().filter(Availability::isOutage).isEmpty()
+        && !frame.ledger().notes().failingNodes().contains(node)
+        && frame.program().bound().program().module().reachableModules().stream()
+            .filter(module -> !LibrarySource.contains(module.unit().span()))
+            .allMatch(module -> Children.all(module.unit(), WaitUntil.class).isEmpty());
   }
 
   /** A server that an interlock has changed is its to decide about from then on: it may have stopped them all. */

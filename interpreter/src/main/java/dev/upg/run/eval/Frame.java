@@ -343,7 +343,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   @Override
   public void admit(dev.upg.run.effect.Effect<?> change, Span at) {
-    new DownNodes(this).admit(change.node(), () -> meaning(at, change::programs), at);
+    new DownNodes(this).admit(change.node(), change.text(), () -> meaning(at, change::programs), at);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.upg.run.session;
 import dev.upg.run.eval.DownNodes;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.State;
+import dev.upg.run.history.Change;
 import dev.upg.run.history.NodeState;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.history.WayBack;
@@ -69,6 +70,14 @@ public record LaterRuns(RunRecord undone, List<RunRecord> runs) {
   public List<String> unconfirmed() {
     return undone.allNodes().stream().filter(node -> node.status().state() == State.MAY_BE_DOWN && !node.isLeftDown())
         .map(NodeState::name).toList();
+  }
+
+  /** By node, the run's last command there, if that has failed and none is known to stop a server. */
+  public Map<String, String> failedCommands() {
+    return undone.allNodes().stream()
+        .filter(node -> !node.changes().isEmpty() && node.changes().getLast().outcome() == Change.Outcome.FAILED)
+        .filter(node -> node.changes().stream().noneMatch(change -> change.intent().meaning().transition().beginsOutage()))
+        .collect(Collectors.toMap(NodeState::name, node -> node.changes().getLast().intent().what()));
   }
 
   /** The nodes that may have been down, and that a rollback has changed without finding them up. */
