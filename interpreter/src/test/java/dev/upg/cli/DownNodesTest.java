@@ -135,7 +135,8 @@ final class DownNodesTest {
       try { SWAP } rescue problem { say problem } | 1.0 | 3 | a2=1.0
       put(node)                                   | 1.0 | 3 | a2=1.0
       """)
-  void withoutAWaitOnlyTheCommandThatHasFailedClearsANode(String body, String bad, int status, String changes) throws IOException {
+  void withoutAWaitOnlyTheCommandThatHasFailedClearsANode(String body, String bad, int status, String changes)
+      throws IOException {
     var swap = "remote node in node.home \"sh put ${node.name} ${version} && test -e ${node.name}.up\"";
     servers.write("a2.bad-2.0", "");
     servers.write("a2.bad-" + bad, "");

@@ -32,7 +32,8 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
    * @param unconfirmed the nodes that the run has treated as up again, without proof
    * @param failedCommands by node, the command whose failure is the only sign that it may be down
    */
-  public record Undone(List<String> down, Set<String> postponed, List<String> unconfirmed, Map<String, String> failedCommands) {
+  public record Undone(List<String> down, Set<String> postponed, List<String> unconfirmed,
+      Map<String, String> failedCommands) {
     /**
      * @param left the changed nodes that no rollback has returned yet
      * @param returning those of them that this one returns
@@ -44,7 +45,8 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
 
     /** With more nodes that may be down, though they have been returned. */
     public Undone withDown(List<String> returned) {
-      return new Undone(Stream.concat(down.stream(), returned.stream()).distinct().toList(), postponed, unconfirmed, failedCommands);
+      return new Undone(Stream.concat(down.stream(), returned.stream()).distinct().toList(), postponed, unconfirmed,
+          failedCommands);
     }
 
     public Undone withUnconfirmed(List<String> nodes) {

@@ -76,7 +76,8 @@ public record LaterRuns(RunRecord undone, List<RunRecord> runs) {
   public Map<String, String> failedCommands() {
     return undone.allNodes().stream()
         .filter(node -> !node.changes().isEmpty() && node.changes().getLast().outcome() == Change.Outcome.FAILED)
-        .filter(node -> node.changes().stream().noneMatch(change -> change.intent().meaning().transition().beginsOutage()))
+        .filter(
+            node -> node.changes().stream().noneMatch(change -> change.intent().meaning().transition().beginsOutage()))
         .collect(Collectors.toMap(NodeState::name, node -> node.changes().getLast().intent().what()));
   }
 
