@@ -12,7 +12,7 @@ build_images() {
 # cached NAME FUNCTION: fills $DIR/NAME, unless the same code has already done so.
 cached() {
   local recipe
-  recipe=$(declare -f build_base "$2" && if [[ $1 != base ]]; then declare -f install_packages offer_updates && cat "$HERE/packages.sh"; fi)
+  recipe=$(declare -f build_base "$2" && if [[ $1 != base ]]; then database_recipe; fi)
   [[ ! -e $DIR/$1/recipe || $(< "$DIR/$1/recipe") != "$recipe" ]] || return 0
   echo "building the image $1"
   power_off
@@ -20,6 +20,12 @@ cached() {
   mkdir "$DIR/$1"
   "$2"
   echo "$recipe" > "$DIR/$1/recipe"
+}
+
+database_recipe() {
+  declare -f install_packages offer_updates
+  cat "$HERE/packages.sh"
+  [[ ! -e $HERE/$DATABASE/packages.sh ]] || cat "$HERE/vendor.sh" "$HERE/$DATABASE/packages.sh"
 }
 
 # `deploy` has sudo without a password, and `oper` with one. Neither can read the journal.
