@@ -1,9 +1,7 @@
 package dev.upg.run.execute;
 
-import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
-import dev.upg.language.diagnostic.Note;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Acceptances;
 import dev.upg.run.clock.Clock;
@@ -19,39 +17,26 @@ import dev.upg.run.eval.DownNodes;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Globals;
 import dev.upg.run.eval.Program;
-import dev.upg.run.event.Cause;
-import dev.upg.run.event.ClusterStatus.Option;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
-import dev.upg.run.history.NodeState;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
-import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.RunKey;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Recording;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** One execution of a playbook. */
 public final class Run implements Stoppable {
-  /** A check that is no older isn't asked again at the end. */
-  private static final Duration JUST_NOW = Duration.ofSeconds(10);
-
-  /** How long the last observation of an abort or a rollback may take. Ctrl-C ends it. */
-  private static final Duration OBSERVATION = Duration.ofMinutes(1);
-
   private final RunServices run;
   private final Operator operator;
   private final Program program;
@@ -67,17 +52,14 @@ public final class Run implements Stoppable {
   private final WindowCheck window;
   private final RepeatPolicy repeats;
   private final Context context;
-  private final HealthGates gates;
   private final ChangePermit permit;
   private final NodeFailures nodeFailures = new NodeFailures();
-  private volatile Optional<Diagnostic> failure = Optional.empty();
-  private volatile Optional<String> waitingFor = Optional.empty();
-  private volatile List<Option> options = List.of();
+  private final Audit audit;
+  private final RunFailure failure;
+  private final EndObservation observation;
   /** Of a run that has succeeded or was aborted. */
   private Optional<Frame> top = Optional.empty();
-  private volatile Optional<FinalHealthCheck> lastCheck = Optional.empty();
   private Optional<RolledBackRun> rolledBack = Optional.empty();
-  private volatile Optional<RollbackRefusal> refusal = Optional.empty();
 
   public Run(Program program, Cluster cluster, Clock clock, EventListener listener, Operator operator,
       Recording recording) {
@@ -103,10 +85,13 @@ public final class Run implements Stoppable {
     this.questions = new Questions(run, operator);
     this.pause = new Pause(run, questions.harmful());
     this.window = new WindowCheck(run, pause, schedule);
-    this.gates = new HealthGates(run);
+    var gates = new HealthGates(run);
     this.permit = new ChangePermit(cluster.permission(), gates);
+    this.audit = new Audit(run, program.bound(), questions);
+    this.failure = new RunFailure(program.bound(), run, recording, cluster.practice().isEmpty(), permit, nodeFailures);
+    this.observation = new EndObservation(program, run, gates, cluster.lastCheck());
     var executor = new Executor(program, run, questions, gates, new Loops(run, nodeFailures, pause, window),
-        () -> mayBeRefused() ? operator.onFailure().filter(FailurePolicy::retries) : operator.onFailure());
+        () -> failure.mayBeRefused() ? operator.onFailure().filter(FailurePolicy::retries) : operator.onFailure());
     this.repeats = executor.repeatPolicy();
     this.context = new Context(program, run, new LiveEffects(run, permit::mayChange, gates::target), executor);
   }
@@ -114,16 +99,12 @@ public final class Run implements Stoppable {
   /** Makes this run a rollback: at its end, it closes that one. */
   public void rollsBack(RolledBackRun earlier, Optional<RollbackRefusal> beforeChange) {
     rolledBack = Optional.of(earlier);
-    refusal = beforeChange;
-  }
-
-  private boolean mayBeRefused() {
-    return refusal.isPresent() && !permit.wasAsked();
+    failure.refuseWith(beforeChange);
   }
 
   /** Once it has ended: whether it is a rollback that has failed before its first change. */
   public boolean isRefused() {
-    return refusal.isPresent();
+    return failure.isRefused();
   }
 
   /** Runs to the end; failures are told as events. Never throws for what a playbook or a host does. */
@@ -138,7 +119,7 @@ public final class Run implements Stoppable {
       ledger.jobs().forgetAll(outcome != Outcome.SUCCEEDED);
     } catch (RuntimeException | Error bug) {
       // Whoever sits at the terminal needs the facts about the cluster more than ever.
-      failed(
+      failure.report(
           Diagnostic.failed(Code.BUG, "This is a bug in upg: " + bug, program.title(), "while running this playbook"));
       end(Outcome.FAILED, start);
       throw bug;
@@ -169,7 +150,8 @@ public final class Run implements Stoppable {
         return Outcome.STOPPED;
       }
       if (!recording.history().isEmpty()) {
-        resume(frame, interrupted);
+        new ResumeStart(context, frame, recording, questions, repeats).run(interrupted,
+            cluster.permission().predecessorMayBeAlive());
       }
       if (!recording.aborting()) {
         frame.inner().run(program.bound().program().unit().statements());
@@ -190,20 +172,11 @@ public final class Run implements Stoppable {
       rolledBack.filter(any -> !recording.aborting() || ledger.state().hasSent(Place.ROOT)).ifPresent(this::close);
       top = Optional.of(frame);
       return recording.aborting() ? Outcome.ABORTED : Outcome.SUCCEEDED;
-    } catch (Failure failure) {
-      waitingFor = failure.unanswered().filter(any -> isAllElseWell(failure));
-      var lost = program.bound().addresses().entrySet().stream()
-          .filter(node -> ledger.jobs().isLost(node.getValue()) && !ledger.isGivenUp(node.getKey()))
-          .map(Map.Entry::getKey).toList();
-      // Several nodes that are unreachable at once are more likely cut off than dead.
-      options = Stream
-          .concat(failure.resumeOption().or(nodeFailures::option).stream(),
-              lost.stream().filter(any -> lost.size() == 1).map(Option::givingUp))
-          .toList();
-      failed(nodeFailures.beside(failure.diagnostic()));
+    } catch (Failure cause) {
+      failure.report(cause);
       return Outcome.FAILED;
     } catch (Stopped stopped) {
-      failed(nodeFailures.beside(window.stop().orElse(Diagnostic.failed(Code.INTERRUPTED,
+      failure.report(nodeFailures.beside(window.stop().orElse(Diagnostic.failed(Code.INTERRUPTED,
           "The " + (recording.aborting() ? "abort" : "run") + " was stopped", program.title(), "did not finish"))));
       return recording.aborting() ? Outcome.FAILED : Outcome.STOPPED;
     }
@@ -211,7 +184,7 @@ public final class Run implements Stoppable {
 
   /** Restores what the run that was rolled back still has set, under this run's lock and on its screen. */
   private void close(RolledBackRun earlier) {
-    refusal = Optional.empty();
+    failure.refuseWith(Optional.empty());
     EventListener work = event -> {
       if (isOfRestoring(event)) {
         reporter.report(now -> event);
@@ -254,12 +227,7 @@ public final class Run implements Stoppable {
 
   /** Why it didn't succeed. */
   public Optional<Diagnostic> failure() {
-    return failure;
-  }
-
-  private boolean isAllElseWell(Failure question) {
-    return nodeFailures.and(List.of()).isEmpty() && !ledger.state().isAnyNotRestored(Place.ROOT)
-        && question.bare().notes().stream().noneMatch(note -> note.name().equals("also"));
+    return failure.diagnostic();
   }
 
   /** For a key of the playbook's secrets whose derivation has begun. */
@@ -289,59 +257,8 @@ public final class Run implements Stoppable {
           "their `with` block failed, and the playbook continued");
     }
     if (!recording.aborting() && !recording.history().isEmpty()) {
-      audit().requireFinished(program.title());
+      audit.requireFinished(program.title());
     }
-  }
-
-  private Audit audit() {
-    return new Audit(run, program.bound(), questions);
-  }
-
-  /** What earlier processes did is told again, and what they left unsettled is settled. */
-  private void resume(Frame top, InterruptedChanges interrupted) {
-    new Undo(top, questions, repeats).leaveHarmful(interrupted);
-    var history = ledger.history();
-    var asked = recording.aborting()
-        ? Optional.<Place>empty()
-        : history.lastHeld().filter(gate -> gate.itemNames().noneMatch(ledger::isGivenUp)).filter(this::mayBeTheLast)
-            .filter(gate -> !hasNewChanges(gate, top));
-    // Perhaps nothing comes after it that notices what has become of the cluster since.
-    asked.ifPresent(gate -> ledger.settle(now -> new Entry.Dropped(now, gate, Reason.LAST_CHECK)));
-    var nodes = ledger.state().loopNodes(false);
-    var done = nodes.stream().filter(NodeState::isDone).map(NodeState::name).toList();
-    var begun = nodes.stream().filter(NodeState::isUnfinished).map(NodeState::name).toList();
-    reporter.report(now -> recording.instructions().keepsOpen()
-        ? new RunEvent.Drifted(now, "Before the rollback: checking interrupted commands, and restoring settings")
-        : new RunEvent.RunResumed(now, recording.aborting(), done, begun));
-    // An abort reports only the versions that it finds at its end.
-    if (!recording.aborting()) {
-      recording.edits().forEach(text -> reporter.report(now -> new RunEvent.Drifted(now, text)));
-      history.all(Entry.VersionSeen.class).forEach(
-          seen -> reporter.report(now -> new RunEvent.VersionSeen(now, seen.node(), seen.before(), seen.after())));
-    }
-    history.all(Entry.Skipped.class)
-        .forEach(skip -> skip.what().ifPresent(statement -> reporter.report(now -> new RunEvent.Decided(now,
-            skip.key().itemName(), statement, RunEvent.Decision.SKIP, skip.why()))));
-
-    if (!recording.aborting()) {
-      new ReplacedMachines(run, program, questions).check();
-    }
-    interrupted.settle(cluster.permission().predecessorMayBeAlive());
-    if (recording.aborting()) {
-      return;
-    }
-    if (history.isRevised()) {
-      new EditReview(top, questions).run();
-    }
-    repeats.requireRoom(List.of(Place.ROOT), program.title());
-  }
-
-  /** Whether all nodes are done but the one that a check is for, or that one's work was cut right after the check. */
-  private boolean mayBeTheLast(Place gate) {
-    var history = ledger.history();
-    return history.isLeftAfter(gate)
-        ? ledger.state().isAllDoneBut(gate.itemName().orElse(""))
-        : gate.branch().isItem() && !history.isDone(gate.branch()) || ledger.state().isAllDoneBut("");
   }
 
   /** Reports something that happened outside the playbook. From any thread. */
@@ -361,10 +278,7 @@ public final class Run implements Stoppable {
 
   /** The last entry of this process, with secrets masked. */
   public Entry.Ended ended(Outcome outcome) {
-    var cause = failure.map(diagnostic -> Cause.of(diagnostic).masked(reporter::hideSecrets));
-    var state = isRefused() ? Outcome.ABORTED : outcome;
-    return new Entry.Ended(clock.now(), state.name().toLowerCase(Locale.ROOT), cause.map(Cause::title).orElse(""),
-        cause, waitingFor, options);
+    return failure.entry(outcome);
   }
 
   /** Whether a setting stays as the run has set it, because a node was given up. */
@@ -372,70 +286,25 @@ public final class Run implements Stoppable {
     return ledger.history().givenUp().values().stream().anyMatch(node -> !node.notRestored().isEmpty());
   }
 
-  private void failed(Diagnostic diagnostic) {
-    if (!mayBeRefused() || waitingFor.isPresent() || diagnostic.code() == Code.INTERRUPTED) {
-      refusal = Optional.empty();
-    }
-    failure = Optional.of(forReport(diagnostic));
-    var facts = report().facts(diagnostic.code());
-    var told = failure.get().withNotes(facts);
-    reporter.report(now -> new RunEvent.Failed(now, Optional.empty(), told, facts, waitingFor.isPresent()));
-  }
-
-  /** Drops the unrestored settings, which are among the facts, and completes the commands in the help. */
-  private Diagnostic forReport(Diagnostic diagnostic) {
-    return new Diagnostic(diagnostic.severity(), diagnostic.code(), diagnostic.title(), diagnostic.at(),
-        diagnostic.related(),
-        diagnostic.notes().stream().filter(note -> !note.name().equals(Scopes.NOT_PUT_BACK))
-            .map(note -> note.name().equals("help") ? new Note(note.name(), report().completed(note.text())) : note)
-            .toList());
-  }
-
-  private FinalReport report() {
-    return new FinalReport(program.bound(), ledger, recording, cluster.practice().isEmpty(), permit.clusterLost(),
-        waitingFor, options, NodeFailures.names(nodeFailures.and(List.of())).toList(), refusal);
-  }
-
   private Outcome end(Outcome outcome, Instant start) {
     var took = clock.since(start);
     if (outcome == Outcome.SUCCEEDED) {
       ledger.state().succeeded();
     }
-    var observed = top
-        .filter(any -> cluster.lastCheck().isPresent() && (recording.aborting() || rolledBack.isPresent()))
-        .flatMap(this::statusProbe);
-    lastCheck = cluster.lastCheck()
-        .map(limit -> new FinalHealthCheck(run, observed.isPresent() ? OBSERVATION : limit, program.atOnce()));
-    if (observed.isPresent()) {
-      lastCheck.orElseThrow().observe(observed.get(), gates);
-    } else if (outcome == Outcome.SUCCEEDED) {
-      // A server that dies after its own check needn't be noticed by those of the nodes behind it.
-      lastCheck.ifPresent(check -> check.reportFailing(gates.heldBefore(clock.now().minus(JUST_NOW))));
-    } else if (failure.isPresent() && !isRefused()) {
-      // An operator who has interrupted the run is not kept waiting for more probes.
-      var recoveries = failure.get().code() == Code.INTERRUPTED ? FinalRecoveries.NONE : FinalRecoveries.of(run, gates);
-      lastCheck.ifPresent(check -> check.checkCluster(gates, program.bound(), recoveries));
-    }
-    var status = failure.map(Diagnostic::code).map(report()::status);
+    observation.run(top.filter(any -> recording.aborting() || rolledBack.isPresent()), outcome, failure);
+    var status = failure.status();
     Acceptances.unused(program.bound(), ledger.state().accepted().stream().map(RunEvent.Accepted::code).toList())
         .stream()
         .filter(any -> !recording.aborting()).forEach(this::say);
-    audit().report(failure.isEmpty());
+    audit.report(failure.diagnostic().isEmpty());
     reporter.report(now -> new RunEvent.RunEnded(now, outcome, took, status, ledger.state().status(false).nodes(),
-        !ledger.state().hasSent(Place.ROOT), waitingFor));
+        !ledger.state().hasSent(Place.ROOT), failure.waitingFor()));
     return outcome;
-  }
-
-  private Optional<StatusProbe> statusProbe(Frame frame) {
-    return StatusProbe.ofPlaybook(frame).or(() -> ledger.now()
-        .filter(any -> frame.module().reachableFunctions().anyMatch(function -> function.marks().has(Mark.Kind.STATUS)))
-        .flatMap(history -> new Retrace(program.bound().program().unit().statements(), frame, history).status()));
   }
 
   @Override
   public void stop(String by) {
-    if (lastCheck.isPresent()) {
-      lastCheck.get().cancel();
+    if (observation.cancel()) {
       return;
     }
     reporter.report(now -> new RunEvent.StopAsked(now, by));
@@ -450,20 +319,10 @@ public final class Run implements Stoppable {
 
   @Override
   public void stopNow(String by) {
-    if (lastCheck.isPresent()) {
-      lastCheck.get().cancel();
+    if (observation.cancel()) {
       return;
     }
     reporter.report(now -> new RunEvent.StopAsked(now, by));
     run.stopping().interrupt();
-  }
-
-  /** Whether an edit has added a change to a finished item around a check. The way back to the check would run it. */
-  private boolean hasNewChanges(Place check, Frame top) {
-    var history = ledger.history();
-    return history.isRevised() && check.items().stream().filter(history::isDone).findFirst()
-        .filter(item -> new Retrace(top).changes().keySet().stream()
-            .anyMatch(key -> key.isUnder(item) && history.intent(key).isEmpty()))
-        .isPresent();
   }
 }

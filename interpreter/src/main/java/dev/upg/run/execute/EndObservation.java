@@ -1,0 +1,67 @@
+package dev.upg.run.execute;
+
+import dev.upg.language.check.Mark;
+import dev.upg.language.diagnostic.Code;
+import dev.upg.run.effect.RunServices;
+import dev.upg.run.eval.Frame;
+import dev.upg.run.eval.Program;
+import dev.upg.run.event.RunEvent.Outcome;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Chooses what is probed once a run has ended: the cluster's status, or its health. */
+final class EndObservation {
+  /** A check that is no older isn't asked again at the end. */
+  private static final Duration JUST_NOW = Duration.ofSeconds(10);
+
+  /** How long the last observation of an abort or a rollback may take. Ctrl-C ends it. */
+  private static final Duration OBSERVATION = Duration.ofMinutes(1);
+
+  private final Program program;
+  private final RunServices run;
+  private final HealthGates gates;
+  private final Optional<Duration> limit;
+  private volatile Optional<FinalHealthCheck> begun = Optional.empty();
+
+  /** Without a {@code limit}, nothing is probed. */
+  EndObservation(Program program, RunServices run, HealthGates gates, Optional<Duration> limit) {
+    this.program = program;
+    this.run = run;
+    this.gates = gates;
+    this.limit = limit;
+  }
+
+  /** {@code undone} is the top frame of an abort or a rollback that has completed. */
+  void run(Optional<Frame> undone, Outcome outcome, RunFailure failure) {
+    if (limit.isEmpty()) {
+      return;
+    }
+    var status = undone.flatMap(this::statusProbe);
+    var check = new FinalHealthCheck(run, status.isPresent() ? OBSERVATION : limit.get(), program.atOnce());
+    begun = Optional.of(check);
+    var cause = failure.diagnostic();
+    if (status.isPresent()) {
+      check.observe(status.get(), gates);
+    } else if (outcome == Outcome.SUCCEEDED) {
+      // A server that dies after its own check needn't be noticed by those of the nodes behind it.
+      check.reportFailing(gates.heldBefore(run.clock().now().minus(JUST_NOW)));
+    } else if (cause.isPresent() && !failure.isRefused()) {
+      // An operator who has interrupted the run is not kept waiting for more probes.
+      var recoveries = cause.get().code() == Code.INTERRUPTED ? FinalRecoveries.NONE : FinalRecoveries.of(run, gates);
+      check.checkCluster(gates, program.bound(), recoveries);
+    }
+  }
+
+  private Optional<StatusProbe> statusProbe(Frame frame) {
+    return StatusProbe.ofPlaybook(frame).or(() -> run.ledger().now()
+        .filter(any -> frame.module().reachableFunctions().anyMatch(function -> function.marks().has(Mark.Kind.STATUS)))
+        .flatMap(history -> new Retrace(program.bound().program().unit().statements(), frame, history).status()));
+  }
+
+  /** Ends the probes, and returns whether they had begun. From any thread. */
+  boolean cancel() {
+    var check = begun;
+    check.ifPresent(FinalHealthCheck::cancel);
+    return check.isPresent();
+  }
+}
