@@ -7,7 +7,7 @@ while_down() {
   mv .upg hidden
   JOB=rollback upg 0 plan --set "version=$2"
   says "found on $1: home=/usr/bin endpoint=https://[^ ]+ unit=etcd user=etcd \(from its unit\)"
-  says "found on $1: package=etcd-server \(from its peers\)"
+  says "found on $1: package=etcd-server \(a guess, from its peers\)"
   mv -T hidden .upg
 }
 

@@ -1,6 +1,7 @@
 package dev.upg.run.builtin;
 
 import dev.upg.language.value.Value;
+import dev.upg.run.eval.Doubts;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
 import dev.upg.run.state.Notes;
@@ -24,6 +25,11 @@ final class NoteNatives {
     natives.put("service._is_inherited",
         call -> Value.bool(call.noted(call.text(0)).filter(Notes.Note::isInherited).isPresent()));
     natives.put("service._is_first", call -> Value.bool(call.first(call.text(0), call.text(1)).equals(call.text(1))));
+    natives.put("service.is_guessed", call -> Value.bool(call.doubts().isGuessed(call.node(0), call.text(1))));
+    natives.put("service._report_candidates", call -> {
+      call.doubts().addCandidates(call.node(0).name(), new Doubts.Candidates(call.text(1).lines().toList(), call.text(2)));
+      return Value.NOTHING;
+    });
     natives.put("service.is_given_up", call -> Value.bool(call.isGivenUp(call.node(0))));
     natives.put("service._is_unfinished", call -> Value.bool(call.isUnfinished(call.node(0))));
     natives.put("service.has_operator", call -> Value.bool(call.hasOperator(call.text(0))));

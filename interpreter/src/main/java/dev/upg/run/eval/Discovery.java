@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Reads the variables that the inventory doesn't set from the nodes, with the {@code discover} of each group. */
@@ -35,28 +34,39 @@ public final class Discovery {
   }
 
   /**
+   * Where a value is from.
+   *
+   * @param source empty for a running server
+   */
+  public record Origin(String source, boolean isGuess) {
+    public static final Origin SERVER = new Origin("", false);
+
+    private String text() {
+      if (source.isEmpty()) {
+        return isGuess ? " (a guess)" : "";
+      }
+      return (isGuess ? " (a guess, from " : " (from ") + source + ")";
+    }
+  }
+
+  /**
    * Values that some nodes share.
    *
-   * @param source where they are from; empty for a running server
    * @param roles a space and the group, for each value that belongs to one of a node's several servers
    */
-  public record Found(List<String> nodes, List<String> values, String source, Map<String, String> roles) {
-    /** Saved plans are compared by it. */
+  public record Found(List<String> nodes, List<String> values, Origin origin, Map<String, String> roles) {
+    /** Saved plans are compared by it. Those of 0.3.0 call no value with a source a guess. */
     public String text() {
-      return text("", values) + from();
+      return text("", values) + new Origin(origin.source(), origin.isGuess() && origin.source().isEmpty()).text();
     }
 
     public String withRoles() {
       return values.stream().collect(groupingBy(value -> roles.getOrDefault(value, ""), LinkedHashMap::new, toList()))
-          .entrySet().stream().map(role -> text(role.getKey(), role.getValue())).collect(joining("; ")) + from();
+          .entrySet().stream().map(role -> text(role.getKey(), role.getValue())).collect(joining("; ")) + origin.text();
     }
 
     private String text(String role, List<String> some) {
       return Names.of(nodes.stream().map(node -> node + role).toList()) + ": " + String.join(" ", some);
-    }
-
-    private String from() {
-      return source.isEmpty() ? "" : " (from " + source + ")";
     }
   }
 
@@ -67,6 +77,10 @@ public final class Discovery {
   private static final String USER = "user";
   /** What the function has read instead of a process. */
   private static final String SOURCE = "source";
+  /** The names of the values that the function has only guessed. */
+  private static final String GUESSED = "guessed";
+  /** The same in a note, and once the function has returned, where no variable can have its name. */
+  private static final String GUESSES = "@guessed";
   /** In a note: the inventory's group. Another database's playbook may have the same name for its own. */
   private static final String GROUP = "@group";
 
@@ -76,8 +90,8 @@ public final class Discovery {
   private final Map<Value.NodeRef, Map<String, Value>> found = new LinkedHashMap<>();
   /** What the function has returned, for the nodes that it has reached. */
   private final Map<Value.NodeRef, Map<String, String>> probed = new LinkedHashMap<>();
-  /** By node and variable, for what isn't from a running server. */
-  private final Map<List<String>, String> sources = new HashMap<>();
+  /** By node and variable, for what a running server hasn't shown. */
+  private final Map<List<String>, Origin> origins = new HashMap<>();
 
   private Discovery(CheckedProgram.Group group, Expression.Lambda lambda, Frame frame) {
     this.group = group;
@@ -87,16 +101,18 @@ public final class Discovery {
 
   /** Completes the groups, and returns what was found. */
   public static List<Found> complete(Frame top, Mode mode) {
-    var nodes = new LinkedHashMap<Map.Entry<String, String>, List<String>>();
+    var nodes = new LinkedHashMap<Map.Entry<String, Origin>, List<String>>();
     var roles = new HashMap<String, String>();
+    var undecided = new ArrayList<Found>();
     var servers = new HashMap<String, Set<Map<String, Value>>>();
     for (var group : top.program().bound().program().groups().values()) {
       if (group.declaration().discovery().orElse(null) instanceof Expression.Lambda lambda) {
         var discovery = new Discovery(group, lambda, top.unrecorded().unattended());
         discovery.complete(mode);
+        discovery.found.keySet().forEach(node -> discovery.undecided(node).ifPresent(undecided::add));
         discovery.found.forEach((node, values) -> values.forEach((name, value) -> {
           var text = group.declaration().source(name) + "=" + value.show();
-          nodes.computeIfAbsent(Map.entry(text, discovery.sources.getOrDefault(List.of(node.name(), name), "")),
+          nodes.computeIfAbsent(Map.entry(text, discovery.origins.getOrDefault(List.of(node.name(), name), Origin.SERVER)),
               any -> new ArrayList<>()).add(node.name());
           roles.merge(text, " " + group.name(), (one, other) -> one.equals(other) ? one : "");
           servers.computeIfAbsent(node.name(), any -> new HashSet<>()).add(values);
@@ -106,21 +122,22 @@ public final class Discovery {
     if (servers.values().stream().allMatch(its -> its.size() == 1)) {
       roles.clear();
     }
-    var shared = new LinkedHashMap<Map.Entry<List<String>, String>, List<String>>();
+    var shared = new LinkedHashMap<Map.Entry<List<String>, Origin>, List<String>>();
     nodes.forEach((value, names) -> shared
         .computeIfAbsent(Map.entry(names.stream().distinct().toList(), value.getValue()), any -> new ArrayList<>())
         .add(value.getKey()));
-    return shared.entrySet().stream()
-        .map(one -> new Found(one.getKey().getKey(), one.getValue(), one.getKey().getValue(), roles)).toList();
+    return Stream.concat(undecided.stream(), shared.entrySet().stream()
+        .map(one -> new Found(one.getKey().getKey(), one.getValue(), one.getKey().getValue(), roles))).toList();
   }
 
   private void complete(Mode mode) {
     var nodes = frame.program().bound().groups().getOrDefault(group.name(), List.of());
+    frame.program().doubts().forgetCandidates();
     var unknown = new ArrayList<Value>();
     for (var node : nodes) {
       var kept = frame.ledger().notes().get(key(node) + group.name()).filter(any -> mode != Mode.PROBE);
       if (kept.isPresent() || mode == Mode.KEEP_ONLY || frame.ledger().isGivenUp(node.name())) {
-        found.put(node, typed(node, decode(kept.map(note -> note.value()).orElse(""))));
+        use(node, decode(kept.map(note -> note.value()).orElse("")));
       } else {
         unknown.add(node);
       }
@@ -146,14 +163,34 @@ public final class Discovery {
     }
   }
 
-  private static Map<String, String> texts(Value.Function function, Value.NodeRef node) {
+  private Map<String, String> texts(Value.Function function, Value.NodeRef node) {
     var texts = new LinkedHashMap<String, String>();
     ((Value.Entries) function.apply(List.of(node))).values().forEach((name, value) -> {
       if (value instanceof Value.Str(var text) && !text.isEmpty()) {
         texts.put(name.show(), text);
       }
     });
+    if (texts.containsKey(GUESSED) && !group.type().variables().containsKey(GUESSED)) {
+      var names = words(texts.remove(GUESSED)).stream().filter(texts::containsKey).toList();
+      setGuesses(texts, names);
+    }
     return texts;
+  }
+
+  private static List<String> words(String text) {
+    return Stream.of(text.split("\\s+", -1)).filter(word -> !word.isEmpty()).toList();
+  }
+
+  private static List<String> guesses(Map<String, String> texts) {
+    return words(texts.getOrDefault(GUESSES, ""));
+  }
+
+  private static void setGuesses(Map<String, String> texts, List<String> names) {
+    if (names.isEmpty()) {
+      texts.remove(GUESSES);
+    } else {
+      texts.put(GUESSES, String.join(" ", names));
+    }
   }
 
   private Stream<String> missing(Value.NodeRef node, Map<String, String> texts) {
@@ -173,34 +210,61 @@ public final class Discovery {
     return Optional.ofNullable(texts.get(SOURCE)).filter(any -> !group.type().variables().containsKey(SOURCE));
   }
 
-  /** The last run has seen the server itself, so its record comes before the node's unit and files. The peers come last. */
+  /**
+   * The last run has seen the server itself, so its record comes before the node's unit and files. The peers come last. Nothing says that a node is
+   * like its peers, so their values are guesses, and so is what is read from a directory that is one.
+   */
   private Map<String, String> withoutProcess(Value.NodeRef node, Map<String, String> own, List<Value.NodeRef> down) {
     var texts = new LinkedHashMap<String, String>();
-    BiConsumer<Map<String, String>, String> add = (more, source) -> more.forEach((name, text) -> {
-      if (texts.putIfAbsent(name, text) == null) {
-        sources.put(List.of(node.name(), name), source);
-      }
-    });
     var record = recorded(node)
         .filter(run -> decode(run.value()).containsKey(USER) || missing(node, own).findAny().isPresent())
         .filter(run -> missing(node, decode(run.value())).findAny().isEmpty());
+    var ownOrigin = new Origin(source(own).orElse(""), false);
     if (record.isPresent()) {
-      add.accept(source(own).isPresent() ? Map.of() : own, "");
-      add.accept(decode(record.get().value()), "run " + record.get().run());
+      add(node, texts, source(own).isPresent() ? Map.of() : own, ownOrigin);
+      add(node, texts, decode(record.get().value()), new Origin("run " + record.get().run(), false));
+      var corrections = new LinkedHashMap<>(own);
+      corrections.keySet().retainAll(guesses(texts));
+      corrections.keySet().removeAll(guesses(own));
+      add(node, texts, corrections, ownOrigin);
       return texts;
     }
     var peers = ofPeers(node, down);
-    add.accept(own, source(own).orElse(""));
-    add.accept(required(peers), "its peers");
-    if (!typed(node, required(texts)).isEmpty()) {
+    var peersOrigin = new Origin("its peers", true);
+    add(node, texts, own, ownOrigin);
+    add(node, texts, required(peers), peersOrigin);
+    var location = typed(node, required(texts));
+    if (!location.isEmpty()) {
       // With its directory, the function may find the rest in the server's files.
       var located = typed(node, texts);
       located.putAll(node.variables());
       var function = (Value.Function) Evaluator.evaluate(lambda, frame);
-      add.accept(texts(function, new Value.NodeRef(node.name(), node.host(), node.become(), located)), "its files");
+      var filed = texts(function, new Value.NodeRef(node.name(), node.host(), node.become(), located));
+      // A guess that the function was given is no better for being returned.
+      filed.keySet().removeAll(located.keySet());
+      add(node, texts, filed, new Origin("its files", guesses(texts).stream().anyMatch(location::containsKey)));
     }
-    add.accept(peers, "its peers");
+    add(node, texts, peers, peersOrigin);
     return texts;
+  }
+
+  /** Adds the values that are missing, and replaces guesses by what is known. */
+  private void add(Value.NodeRef node, Map<String, String> texts, Map<String, String> more, Origin origin) {
+    var guesses = new ArrayList<>(guesses(texts));
+    more.forEach((name, text) -> {
+      boolean isGuess = origin.isGuess() || guesses(more).contains(name);
+      if (name.equals(GUESSES) || (texts.containsKey(name) && (isGuess || !guesses.contains(name)))) {
+        return;
+      }
+      texts.put(name, text);
+      origins.put(List.of(node.name(), name), new Origin(origin.source(), isGuess));
+      if (isGuess) {
+        guesses.add(name);
+      } else {
+        guesses.remove(name);
+      }
+    });
+    setGuesses(texts, guesses);
   }
 
   private Map<String, String> required(Map<String, String> texts) {
@@ -233,8 +297,12 @@ public final class Discovery {
   }
 
   private void keep(Value.NodeRef node, Map<String, String> texts) {
-    var values = typed(node, texts);
+    var values = use(node, texts);
     missing(node, texts).findFirst().map(group.declaration()::source).ifPresent(source -> {
+      var candidates = frame.program().doubts().candidates(node.name());
+      if (candidates.isPresent()) {
+        throw Failure.of(ambiguous(node, candidates.get()));
+      }
       throw Failure.of(Diagnostic.failed(Code.MISSING_NODE_VARIABLE,
           "`" + node.name() + "` has no variable `" + source + "`, and it wasn't found on the node", lambda.span(),
           "found no `" + source + "`")
@@ -243,13 +311,47 @@ public final class Discovery {
     });
     Optional.ofNullable(texts.get(USER)).filter(any -> !group.type().variables().containsKey(USER))
         .ifPresent(user -> values.put(USER, Value.text(user)));
-    found.put(node, values);
+    guesses(texts).forEach(name -> origins.putIfAbsent(List.of(node.name(), name), new Origin("", true)));
     frame.context().interpreter().note(key(node) + group.name(),
         Stream
-            .concat(texts.entrySet().stream().filter(text -> values.containsKey(text.getKey())),
+            .concat(texts.entrySet().stream().filter(text -> values.containsKey(text.getKey()) || text.getKey().equals(GUESSES)),
                 Stream.of(Map.entry(GROUP, inventoryGroup())))
             .map(text -> text.getKey() + "=" + URLEncoder.encode(frame.reporter().hideSecrets(text.getValue()), UTF_8))
             .collect(joining(" ")));
+  }
+
+  /** Makes these the node's values, and returns them. */
+  private Map<String, Value> use(Value.NodeRef node, Map<String, String> texts) {
+    var values = typed(node, texts);
+    values.forEach((name, value) -> {
+      if (guesses(texts).contains(name)) {
+        frame.program().doubts().addGuess(node.name(), name, value);
+      }
+    });
+    found.put(node, values);
+    return values;
+  }
+
+  /** For a node that has all its variables, although several servers fit it. */
+  private Optional<Found> undecided(Value.NodeRef node) {
+    return frame.program().doubts().candidates(node.name()).map(candidates -> new Found(List.of(node.name()),
+        List.of("several servers, of which `" + setting(candidates) + "` in the inventory selects one: "
+            + String.join("; ", candidates.servers())),
+        new Origin("its processes", false), Map.of()));
+  }
+
+  private String setting(Doubts.Candidates candidates) {
+    var selector = group.type().variables().containsKey(candidates.selector()) ? candidates.selector() : "home";
+    return group.declaration().source(selector) + "=…";
+  }
+
+  private Diagnostic ambiguous(Value.NodeRef node, Doubts.Candidates candidates) {
+    var setting = setting(candidates);
+    return Diagnostic.failed(Code.MISSING_NODE_VARIABLE,
+        "`" + node.name() + "` has " + candidates.servers().size() + " servers, and the inventory selects none of them",
+        lambda.span(), String.join("; ", candidates.servers()))
+        .help("Set `" + setting + "` for `" + node.name() + "`. Each further server of this cluster needs its own line: `"
+            + node.name() + "-2 ansible_host=" + node.host() + " " + setting + "`.");
   }
 
   private String inventoryGroup() {

@@ -191,6 +191,10 @@ public final class NativeCall {
     return frame.ledger().isGivenUp(node.name());
   }
 
+  public Doubts doubts() {
+    return frame.program().doubts();
+  }
+
   public boolean isUnfinished(Value.NodeRef node) {
     return frame.ledger().isUnfinished(node.name());
   }

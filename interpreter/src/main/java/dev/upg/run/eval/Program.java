@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public record Program(Bound bound, Map<String, NativeFunction> natives, Environment globals, HomeFolders homes,
     SideBySide sideBySide, Changes changes, Map<Map.Entry<Span, Boolean>, CheckMeaning> checks,
-    Function<String, Stream<Discovery.Earlier>> earlier, Optional<DownNodes.Start> down) {
+    Function<String, Stream<Discovery.Earlier>> earlier, Optional<DownNodes.Start> down, Doubts doubts) {
   /** So many nodes are probed at the same time for the items of a list: as many as log in at once. */
   public static final int AT_ONCE = 32;
 
@@ -33,11 +33,12 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
   public Program(Bound bound, Map<String, NativeFunction> natives, int atOnce) {
     this(bound, natives, new Environment(), new HomeFolders(bound.program()),
         new SideBySide(atOnce, !bound.program().hasOtherLibrary()),
-        new Changes(bound.program().module()), new ConcurrentHashMap<>(), node -> Stream.empty(), DownNodes.of(bound));
+        new Changes(bound.program().module()), new ConcurrentHashMap<>(), node -> Stream.empty(), DownNodes.of(bound),
+        new Doubts());
   }
 
   public Program after(Function<String, Stream<Discovery.Earlier>> runs) {
-    return new Program(bound, natives, globals, homes, sideBySide, changes, checks, runs, down);
+    return new Program(bound, natives, globals, homes, sideBySide, changes, checks, runs, down, doubts);
   }
 
   /** The most probes that may run at the same time. */
@@ -47,12 +48,12 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
 
   public Program oneAtATime() {
     return new Program(bound, natives, globals, homes, new SideBySide(1, sideBySide.shares()), changes, checks,
-        earlier, down);
+        earlier, down, doubts);
   }
 
   /** Sends every probe that is evaluated, one at a time, as the tests of 0.2.0 list them. */
   public Program withoutSharing() {
-    return new Program(bound, natives, globals, homes, new SideBySide(1, false), changes, checks, earlier, down);
+    return new Program(bound, natives, globals, homes, new SideBySide(1, false), changes, checks, earlier, down, doubts);
   }
 
   /** Where a failure of the whole run points. */
