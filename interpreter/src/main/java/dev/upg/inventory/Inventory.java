@@ -13,11 +13,16 @@ import java.util.function.Supplier;
  * @param groups each group's nodes, those of its children included, each once
  * @param configured what was taken from Ansible's settings, for the operator
  * @param reread the inventory with the encrypted files that a password typed since then opens
+ * @param servers those of the hosts that have been asked for them
  */
 public record Inventory(List<InventoryNode> nodes, Map<String, List<InventoryNode>> groups, Span file,
-    Optional<String> configured, Supplier<Inventory> reread) {
+    Optional<String> configured, Supplier<Inventory> reread, List<HostServers> servers) {
   public Inventory {
     nodes = List.copyOf(nodes);
     groups = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(groups));
+  }
+
+  public Inventory with(List<HostServers> found) {
+    return new Inventory(nodes, groups, file, configured, () -> reread.get().with(found), found);
   }
 }

@@ -57,7 +57,7 @@ final class Resolver {
     var groups = new LinkedHashMap<String, List<InventoryNode>>();
     members.forEach((group, names) -> groups.put(group, names.stream().map(nodes::get).toList()));
     return new Inventory(List.copyOf(nodes.values()), groups, file, project.summary(),
-        () -> new Resolver(draft, files, use, project).resolve(file));
+        () -> new Resolver(draft, files, use, project).resolve(file), List.of());
   }
 
   /** {@code ungrouped} has exactly the nodes that no other group has, wherever their lines stood. */

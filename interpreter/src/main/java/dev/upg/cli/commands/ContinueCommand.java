@@ -13,6 +13,7 @@ import dev.upg.cli.running.CommandLineRun;
 import dev.upg.cli.running.InputCache;
 import dev.upg.cli.running.LockSearch;
 import dev.upg.cli.running.Rollback;
+import dev.upg.cli.running.ServerSearch;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.run.history.RunRecord;
@@ -201,7 +202,7 @@ abstract class ContinueCommand extends Subcommand {
     var options = options(store, facts, secrets);
     var restoring = original.isOnlyHarmful() ? original : original.restoring();
     return prepare(store, restoring, options, own -> own.compile(store, Optional.empty())
-        .map(compilation -> own.preparation().execute(compilation,
+        .map(compilation -> own.preparation().execute(compilation, new ServerSearch(store, Optional.of(original)),
             (bound, target, signals) -> work.applyAsInt(new Rollback(own, store, bound, target, signals), others)))
         .orElse(Exit.REFUSED));
   }

@@ -1,5 +1,6 @@
 package dev.upg.cli.options;
 
+import dev.upg.inventory.HostServers;
 import dev.upg.inventory.Inventory;
 import dev.upg.practice.Measurement;
 import java.nio.file.Path;
@@ -18,5 +19,9 @@ public record RunTarget(Optional<Inventory> inventory, Map<String, Object> setti
     Optional<String> practice, Supplier<List<Measurement>> measurements, Supplier<List<String>> remarks) {
   public RunTarget with(Map<String, Object> parameters) {
     return new RunTarget(inventory, parameters, sshConfig, practice, measurements, remarks);
+  }
+
+  public RunTarget withServers(List<HostServers> servers) {
+    return new RunTarget(inventory.map(hosts -> hosts.with(servers)), settings, sshConfig, practice, measurements, remarks);
   }
 }

@@ -74,7 +74,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
       display.hint("The plan shows the whole run. A maintenance window may spread it over several days.");
     }
     return preparation.compile(Optional.empty(), Optional.empty(), Map.of(), Compiler::new)
-        .map(compilation -> preparation.execute(compilation,
+        .map(compilation -> preparation.execute(compilation, new ServerSearch(store, Optional.empty()),
             (bound, target, signals) -> plan(preparation, bound, target, signals)))
         .orElse(Exit.REFUSED);
   }

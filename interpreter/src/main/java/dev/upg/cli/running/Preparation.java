@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * From the text of a playbook to a program bound to its nodes and parameters, on a real cluster or a practice one.
@@ -100,15 +101,21 @@ public record Preparation(Environment environment, RunOptions options, Parts par
     display.tell(diagnostics.sorted());
     // The operator may have typed the sudo password already.
     return bound.filter(any -> check.test(rollback))
-        .map(own -> new Bound(program, own.parameters(), own.groups(), own.addresses(), own.limit(),
+        .map(own -> new Bound(program, own.parameters(), own.groups(), own.addresses(),
+            own.limit().map(this::onlyNamed),
             own.addresses().equals(undone.addresses()) ? undone.sudo() : own.sudo()));
   }
 
-  public int execute(Compilation compilation, Work work) {
+  /** A rollback's limit names nodes. There, a host doesn't stand for its servers. */
+  private Set<String> onlyNamed(Set<String> selected) {
+    return selected.stream().filter(options.limit()::contains).collect(Collectors.toSet());
+  }
+
+  public int execute(Compilation compilation, ServerSearch search, Work work) {
     var program = compilation.program().orElseThrow();
     var diagnostics = new Diagnostics();
     Work checked = (bound, target,
-        signals) -> check.test(compilation) ? work.with(bound, target, signals) : Exit.REFUSED;
+        signals) -> check.test(compilation) ? withServers(bound, target, signals, search, work) : Exit.REFUSED;
     var keys = inputs.keys.computeIfAbsent(options.access().vaultIds(),
         ids -> VaultOptions.keys(ids, environment, display.passphrases()));
     try (var signals = StopSignals.listen(environment)) {
@@ -141,16 +148,15 @@ public record Preparation(Environment environment, RunOptions options, Parts par
       StopSignals signals, Work work) {
     environment.activity().show("Checking the nodes' variables and the parameters");
     var settings = settings(program, target, keys, diagnostics);
-    var bound = Binder.bind(program, target.inventory(), options.groups(), settings, options.limit(), missingNodes,
-        diagnostics);
+    // The options may name servers that are yet to be found.
+    var limit = listsServers(program) ? List.<String>of() : options.limit();
+    var bound = Binder.bind(program, target.inventory(), options.groups(), settings, limit, missingNodes, diagnostics);
     display.tell(diagnostics.sorted());
     if (bound.isEmpty()) {
       return Exit.REFUSED;
     }
-    // A resume may have lost such a node from its inventory.
-    var unknown = NodeArguments.refusal(missingNodes > 0 ? List.of() : options.givenUp().keySet(),
-        bound.get().nodes().map(Value.NodeRef::name).distinct().toList(), "this playbook");
-    if (unknown.isPresent()) {
+    var unknown = unknownGivenUp(bound.get());
+    if (unknown.isPresent() && !listsServers(program)) {
       return environment.refuse(unknown.get());
     }
     Transports.notices(options.access().transport().orElse(Transport.auto), target.sshConfig(), bound.get().addresses())
@@ -160,6 +166,40 @@ public record Preparation(Environment environment, RunOptions options, Parts par
         ? work.with(bound.get(), target.with(settings), signals)
         : environment
             .refuse("`--ask-become-pass` needs a terminal: set `ansible_become_password` in the inventory instead");
+  }
+
+  private static boolean listsServers(CheckedProgram program) {
+    return program.groups().values().stream().anyMatch(CheckedProgram.Group::listsServers);
+  }
+
+  /** A resume may have lost such a node from its inventory. */
+  private Optional<String> unknownGivenUp(Bound bound) {
+    return NodeArguments.refusal(missingNodes > 0 ? List.of() : options.givenUp().keySet(),
+        bound.nodes().map(Value.NodeRef::name).distinct().toList(), "this playbook");
+  }
+
+  /** Where a group lists the servers of its hosts, binds the program again, with a node for each. */
+  private int withServers(Bound hosts, RunTarget target, StopSignals signals, ServerSearch search, Work work) {
+    if (!listsServers(hosts.program())) {
+      return work.with(hosts, target, signals);
+    }
+    var servers = search.find(hosts, this, target, signals);
+    if (signals.isStopRequested()) {
+      return Exit.STOPPED;
+    }
+    var found = target.withServers(servers);
+    var diagnostics = new Diagnostics();
+    var bound = Binder.bind(hosts.program(), found.inventory(), options.groups(), found.settings(), options.limit(), missingNodes, diagnostics);
+    if (bound.isEmpty()) {
+      return refuse(diagnostics.sorted());
+    }
+    var unknown = unknownGivenUp(bound.get());
+    if (unknown.isPresent()) {
+      return environment.refuse(unknown.get());
+    }
+    // The operator may have typed the sudo password already, or sudo may have rejected it.
+    servers.forEach(host -> host.names().forEach(server -> hosts.sudo().share(host.host(), server)));
+    return work.with(bound.get().with(hosts.sudo()), found, signals);
   }
 
   Connector connector(RunTarget target) {

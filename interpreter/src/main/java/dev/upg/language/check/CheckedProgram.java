@@ -34,7 +34,10 @@ public final class CheckedProgram {
       Optional<CheckedModule> source) {}
 
   /** A group of the inventory block; {@code type} is what each of its nodes has. */
-  public record Group(Declaration.Group declaration, Type.NodeWith type) {
+  public record Group(Declaration.Group declaration, Type.NodeWith type, boolean listsServers) {
+    /** Distinguishes a host's servers, where {@code discover} lists them. */
+    public static final String PORT = "port";
+
     /** The variable as the group itself declares it; empty for one of its alias. */
     private Optional<dev.upg.language.tree.Parameter> own(String variable) {
       return declaration.variables().stream().filter(one -> one.name().text().equals(variable)).findFirst();

@@ -85,7 +85,7 @@ public final class Checker {
     var groups = new LinkedHashMap<String, CheckedProgram.Group>();
     unit.groups().forEach(group -> groups.putIfAbsent(group.name().text(), GroupChecker.group(group, top)));
     parameters.declare();
-    groups.values().forEach(group -> GroupChecker.discovery(group, top));
+    groups.replaceAll((name, group) -> GroupChecker.discovery(group, top));
     groups.values().forEach(group -> top.declare(group.declaration().name(), new Type.ListOf(group.type())));
     declarations.bodies(top.variables());
     StatementChecker.statements(unit.statements(), top.inner());

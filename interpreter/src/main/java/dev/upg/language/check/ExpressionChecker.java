@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Gives each expression its type. */
@@ -291,6 +292,11 @@ final class ExpressionChecker {
 
   /** The type of a lambda that is an argument; its body may do what the call's place may do. */
   static Type.FunctionOf lambda(Expression.Lambda lambda, List<Type> parameters, Type result, Context context) {
+    return lambda(lambda, parameters, result, body -> result, context);
+  }
+
+  /** For a lambda that may have one of several results: {@code required} selects it by the type of the body. */
+  static Type.FunctionOf lambda(Expression.Lambda lambda, List<Type> parameters, Type usual, UnaryOperator<Type> required, Context context) {
     var inner = context.inner();
     for (int i = 0; i < lambda.parameters().size(); i++) {
       var name = lambda.parameters().get(i);
@@ -303,7 +309,8 @@ final class ExpressionChecker {
               + ", but takes " + lambda.parameters().size(),
           lambda.span(), "called with " + parameters.stream().map(TypeErrors::a).collect(Collectors.joining(" and ")));
     }
-    var body = value(lambda.body(), result, inner);
+    var body = value(lambda.body(), usual, inner);
+    var result = required.apply(body);
     if (!Types.accepts(result, body)) {
       context.report(
           TypeErrors.wrongType(context.module().secretPart(lambda.body()), result, body, "the result of the lambda"));

@@ -35,7 +35,7 @@ final class GroupChecker {
         variables.put(name, type);
       }
     }
-    return new CheckedProgram.Group(group, new Type.NodeWith(variables));
+    return new CheckedProgram.Group(group, new Type.NodeWith(variables), false);
   }
 
   private static Map<String, Type> variablesOf(TypeName alias, Context context) {
@@ -50,18 +50,27 @@ final class GroupChecker {
     return Map.of();
   }
 
-  /** The function gets a node that may lack any variable. It can use parameters, but no group. */
-  static void discovery(CheckedProgram.Group group, Context context) {
-    group.declaration().discovery().ifPresent(function -> {
-      if (function instanceof Expression.Lambda lambda) {
-        var variables = new LinkedHashMap<>(group.type().variables());
-        variables.replaceAll((name, type) -> Types.optional(type));
-        ExpressionChecker.lambda(lambda, List.of(new Type.NodeWith(variables)), FOUND,
-            context.with(context.allowed().lambda("discover", lambda.span())));
-      } else {
-        context.error(Code.WRONG_TYPE, "`discover` needs a lambda", function.span(), "not a lambda",
-            "Write `discover node -> " + function.span().text().replaceFirst("\\(.*", "") + "(node)`.");
-      }
-    });
+  /** Checks and completes a group's {@code discover}. The function gets a node that may lack any variable. It can use parameters, but no group. */
+  static CheckedProgram.Group discovery(CheckedProgram.Group group, Context context) {
+    if (group.declaration().discovery().isEmpty()) {
+      return group;
+    }
+    var function = group.declaration().discovery().get();
+    if (!(function instanceof Expression.Lambda lambda)) {
+      context.error(Code.WRONG_TYPE, "`discover` needs a lambda", function.span(), "not a lambda",
+          "Write `discover node -> " + function.span().text().replaceFirst("\\(.*", "") + "(node)`.");
+      return group;
+    }
+    var variables = new LinkedHashMap<>(group.type().variables());
+    variables.replaceAll((name, type) -> Types.optional(type));
+    var checked = ExpressionChecker.lambda(lambda, List.of(new Type.NodeWith(variables)), FOUND,
+        body -> body instanceof Type.ListOf ? new Type.ListOf(FOUND) : FOUND,
+        context.with(context.allowed().lambda("discover", lambda.span())));
+    boolean listsServers = checked.result() instanceof Type.ListOf;
+    if (listsServers && !Types.optional(Type.Simple.INT).equals(variables.get(CheckedProgram.Group.PORT))) {
+      context.error(Code.WRONG_TYPE, "A `discover` that lists servers needs the variable `port`", lambda.span(),
+          "returns a list", "Add `port: int` to the group.");
+    }
+    return new CheckedProgram.Group(group.declaration(), group.type(), listsServers);
   }
 }

@@ -78,6 +78,24 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
     return addresses.get(node.name());
   }
 
+  /** The group's nodes that may stand for several servers: they have no port, and the group has no other node at their address. */
+  public List<Value.NodeRef> bareHosts(CheckedProgram.Group group) {
+    return bareHosts(group, groups.getOrDefault(group.name(), List.of()), addresses);
+  }
+
+  static List<Value.NodeRef> bareHosts(CheckedProgram.Group group, List<Value.NodeRef> nodes, Map<String, HostAddress> addresses) {
+    if (!group.listsServers()) {
+      return List.of();
+    }
+    var counts = nodes.stream().collect(Collectors.groupingBy(node -> addresses.get(node.name()), Collectors.counting()));
+    return nodes.stream().filter(node -> !node.variables().containsKey(CheckedProgram.Group.PORT)
+        && counts.get(addresses.get(node.name())) == 1).toList();
+  }
+
+  public Bound with(SudoPasswords passwords) {
+    return new Bound(program, parameters, groups, addresses, limit, passwords, undone);
+  }
+
   /** Whether {@code --limit}, if there is one, has the node. */
   public boolean isInLimit(Value.NodeRef node) {
     return limit.map(names -> names.contains(node.name())).orElse(true);

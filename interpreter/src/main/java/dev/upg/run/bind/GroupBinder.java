@@ -61,27 +61,57 @@ final class GroupBinder {
           "Can't decrypt `" + file.origin().file().name() + "`, so its variables aren't used", file.origin(),
           "it may override other values and the playbook's defaults").note(file.reason())));
     }
-    NodeProblems.of(binder.used.values()).forEach(diagnostics::add);
-    var addresses = new HashMap<String, HostAddress>();
-    binder.used.forEach((name, node) -> addresses.put(name, node.address()));
+    NodeProblems.of(binder.used.values().stream().distinct().toList()).forEach(diagnostics::add);
     var passwords = new HashMap<String, SudoPasswords.Given>();
     binder.used.forEach((name, node) -> BecomePassword.of(node).ifPresent(given -> passwords.put(name, given)));
-    return new Bound(program, Map.of(), groups, addresses, Optional.empty(), new SudoPasswords(passwords));
+    return new Bound(program, Map.of(), groups, binder.addresses(), Optional.empty(), new SudoPasswords(passwords));
   }
 
   private List<Value.NodeRef> group(CheckedProgram.Group group, GroupFinder.Found found, Inventory inventory,
       int missing) {
     var nodes = found.nodes();
-    long min = group.declaration().min();
-    if (nodes.size() < min - missing
-        || missing < Integer.MAX_VALUE && group.declaration().max().filter(max -> nodes.size() > max).isPresent()) {
-      diagnostics.add(Diagnostic.error(Code.NODE_COUNT, "The group `" + found.name() + "` has " + nodes(nodes.size())
+    var servers = new ArrayList<Value.NodeRef>();
+    for (var node : nodes) {
+      var host = node(node, group, inventory.groups().containsKey(found.name()) ? found.name() : "all");
+      for (var server : servers(host, group, inventory)) {
+        used.put(server.name(), node);
+        servers.add(server);
+      }
+    }
+    boolean mayGrow = inventory.servers().isEmpty() && !Bound.bareHosts(group, servers, addresses()).isEmpty();
+    if (!mayGrow && servers.size() < group.declaration().min() - missing
+        || missing < Integer.MAX_VALUE && group.declaration().max().filter(max -> servers.size() > max).isPresent()) {
+      diagnostics.add(Diagnostic.error(Code.NODE_COUNT, "The group `" + found.name() + "` has " + nodes(servers.size())
           + ", " + "expected " + count(group), nodes.isEmpty() ? inventory.file() : nodes.getLast().origin(),
           nodes.isEmpty() ? "this group is empty" : "the group's last node").related(group.span(), "required here"));
     }
-    nodes.forEach(node -> used.put(node.name(), node));
-    return nodes.stream()
-        .map(node -> node(node, group, inventory.groups().containsKey(found.name()) ? found.name() : "all")).toList();
+    return List.copyOf(servers);
+  }
+
+  /** A node for each server that was found on the host, or else the host itself. */
+  private List<Value.NodeRef> servers(Value.NodeRef host, CheckedProgram.Group group, Inventory inventory) {
+    var servers = new ArrayList<Value.NodeRef>();
+    for (var found : inventory.servers()) {
+      if (found.host().equals(host.name()) && found.group().equals(group.declaration().inventoryName())) {
+        for (long port : found.ports()) {
+          var variables = new LinkedHashMap<>(host.variables());
+          variables.put(CheckedProgram.Group.PORT, new Value.Int(port));
+          servers.add(new Value.NodeRef(found.name(port), host.host(), host.become(), variables));
+        }
+        inventory.nodes().stream().filter(other -> found.names().contains(other.name()))
+            .forEach(other -> diagnostics.add(Diagnostic.error(Code.BAD_NODE_VARIABLE,
+                "A server that was found on `" + host.name() + "` has the name of another node", other.origin(),
+                "already in the inventory").help("Rename this node, or give each server of `" + host.name()
+                    + "` its own line with a `" + group.declaration().source(CheckedProgram.Group.PORT) + "`.")));
+      }
+    }
+    return servers.isEmpty() ? List.of(host) : servers.stream().distinct().toList();
+  }
+
+  private Map<String, HostAddress> addresses() {
+    var addresses = new HashMap<String, HostAddress>();
+    used.forEach((name, node) -> addresses.put(name, node.address()));
+    return addresses;
   }
 
   static String count(CheckedProgram.Group group) {

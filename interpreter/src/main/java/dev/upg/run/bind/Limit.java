@@ -1,12 +1,15 @@
 package dev.upg.run.bind;
 
+import dev.upg.inventory.HostServers;
 import dev.upg.inventory.Inventory;
 import dev.upg.inventory.InventoryNode;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.value.Value;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,6 +35,7 @@ final class Limit {
   /** The nodes that each name stands for. */
   private final Map<String, List<String>> names = new LinkedHashMap<>();
   private final Set<String> ofInventory;
+  private final List<String> discovered = new ArrayList<>();
   private final boolean mayBeGone;
   private final Diagnostics diagnostics;
 
@@ -47,11 +51,26 @@ final class Limit {
     inventory.ifPresent(given -> {
       given.groups().forEach((name, nodes) -> names.put(name, nodes.stream().map(InventoryNode::name).toList()));
       given.nodes().forEach(node -> names.putIfAbsent(node.name(), List.of(node.name())));
+      addServers(given.servers(), groups);
     });
     ofInventory = new LinkedHashSet<>(names.keySet());
     groups.entrySet().stream().filter(group -> !group.getValue().isEmpty())
         .forEach(
             group -> names.putIfAbsent(group.getKey(), group.getValue().stream().map(Value.NodeRef::name).toList()));
+  }
+
+  /** A host stands for its servers, and for itself if another group has it. */
+  private void addServers(List<HostServers> servers, Map<String, List<Value.NodeRef>> groups) {
+    var bound = groups.values().stream().flatMap(List::stream).map(Value.NodeRef::name).collect(Collectors.toSet());
+    var parts = new LinkedHashMap<String, List<String>>();
+    for (var found : servers) {
+      for (var server : found.names()) {
+        parts.computeIfAbsent(found.host(), host -> new ArrayList<>(bound.contains(host) ? List.of(host) : List.of())).add(server);
+        names.putIfAbsent(server, List.of(server));
+        discovered.add(server);
+      }
+    }
+    names.replaceAll((name, nodes) -> nodes.stream().flatMap(node -> parts.getOrDefault(node, List.of(node)).stream()).toList());
   }
 
   /** Intersections and exclusions apply last, wherever they stand. */
@@ -138,7 +157,7 @@ final class Limit {
   }
 
   private void report(String title) {
-    diagnostics
-        .add(Diagnostic.error(Code.UNKNOWN_LIMIT, title).help("`upg inventory -i FILE` lists the nodes and groups."));
+    diagnostics.add(Diagnostic.error(Code.UNKNOWN_LIMIT, title).help("`upg inventory -i FILE` lists the nodes and groups."
+        + (discovered.isEmpty() ? "" : " Found on its hosts: " + Names.of(discovered) + ".")));
   }
 }

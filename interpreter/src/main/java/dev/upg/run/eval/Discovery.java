@@ -1,5 +1,6 @@
 package dev.upg.run.eval;
 
+import static dev.upg.language.check.CheckedProgram.Group.PORT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
@@ -71,7 +72,12 @@ public final class Discovery {
   }
 
   /** A note of an earlier run that had a node as this one has it. */
-  public record Earlier(String run, String key, String value) {}
+  public record Earlier(String run, String key, String value) {
+    /** Whether it has the variables of this node in this group of the inventory. */
+    public boolean isOf(String node, String group) {
+      return key.startsWith(Discovery.key(node)) && group.equals(decode(value).get(GROUP));
+    }
+  }
 
   /** Who runs the server. A plan shows it, although it is no variable. */
   private static final String USER = "user";
@@ -135,7 +141,7 @@ public final class Discovery {
     frame.program().doubts().forgetCandidates();
     var unknown = new ArrayList<Value>();
     for (var node : nodes) {
-      var kept = frame.ledger().notes().get(key(node) + group.name()).filter(any -> mode != Mode.PROBE);
+      var kept = frame.ledger().notes().get(key(node.name()) + group.name()).filter(any -> mode != Mode.PROBE);
       if (kept.isPresent() || mode == Mode.KEEP_ONLY || frame.ledger().isGivenUp(node.name())) {
         use(node, decode(kept.map(note -> note.value()).orElse("")));
       } else {
@@ -159,22 +165,42 @@ public final class Discovery {
       if (!failure.isTransport() || missing(node, Map.of()).findAny().isPresent()) {
         throw failure;
       }
-      frame.context().interpreter().note(key(node) + group.name(), "");
+      frame.context().interpreter().note(key(node.name()) + group.name(), "");
     }
   }
 
   private Map<String, String> texts(Value.Function function, Value.NodeRef node) {
     var texts = new LinkedHashMap<String, String>();
-    ((Value.Entries) function.apply(List.of(node))).values().forEach((name, value) -> {
-      if (value instanceof Value.Str(var text) && !text.isEmpty()) {
-        texts.put(name.show(), text);
-      }
-    });
+    var servers = servers(function, node);
+    if (servers.size() > 1) {
+      var ports = servers.stream().map(server -> "port " + server.getOrDefault(PORT, "unknown")).toList();
+      var error = ambiguous(node, new Doubts.Candidates(ports, PORT));
+      throw Failure.of(frame.program().bound().bareHosts(group).contains(node)
+          ? error.note("They weren't listed when this run began. A new `upg run` makes each of them a node.")
+          : error);
+    }
+    servers.forEach(texts::putAll);
     if (texts.containsKey(GUESSED) && !group.type().variables().containsKey(GUESSED)) {
       var names = words(texts.remove(GUESSED)).stream().filter(texts::containsKey).toList();
       setGuesses(texts, names);
     }
     return texts;
+  }
+
+  /** What the function returns, for each server. */
+  static List<Map<String, String>> servers(Value.Function function, Value.NodeRef node) {
+    var result = function.apply(List.of(node));
+    var servers = new ArrayList<Map<String, String>>();
+    for (var server : result instanceof Value.Items(var items) ? items : List.of(result)) {
+      var texts = new LinkedHashMap<String, String>();
+      ((Value.Entries) server).values().forEach((name, value) -> {
+        if (value instanceof Value.Str(var text) && !text.isEmpty()) {
+          texts.put(name.show(), text);
+        }
+      });
+      servers.add(texts);
+    }
+    return servers;
   }
 
   private static List<String> words(String text) {
@@ -275,7 +301,7 @@ public final class Discovery {
 
   private Optional<Earlier> recorded(Value.NodeRef node) {
     return frame.program().earlier().apply(node.name())
-        .filter(note -> note.key().startsWith(key(node)) && inventoryGroup().equals(decode(note.value()).get(GROUP)))
+        .filter(note -> note.isOf(node.name(), inventoryGroup()))
         .findFirst();
   }
 
@@ -312,7 +338,7 @@ public final class Discovery {
     Optional.ofNullable(texts.get(USER)).filter(any -> !group.type().variables().containsKey(USER))
         .ifPresent(user -> values.put(USER, Value.text(user)));
     guesses(texts).forEach(name -> origins.putIfAbsent(List.of(node.name(), name), new Origin("", true)));
-    frame.context().interpreter().note(key(node) + group.name(),
+    frame.context().interpreter().note(key(node.name()) + group.name(),
         Stream
             .concat(texts.entrySet().stream().filter(text -> values.containsKey(text.getKey()) || text.getKey().equals(GUESSES)),
                 Stream.of(Map.entry(GROUP, inventoryGroup())))
@@ -372,8 +398,8 @@ public final class Discovery {
   }
 
   /** Begins the key of the node's note. The playbook's name for the group follows. */
-  private static String key(Value.NodeRef node) {
-    return "variables of " + node.name() + " in ";
+  private static String key(String node) {
+    return "variables of " + node + " in ";
   }
 
   private static Map<String, String> decode(String note) {

@@ -12,6 +12,7 @@ import dev.upg.run.effect.Stopped;
 import dev.upg.run.eval.Discovery;
 import dev.upg.run.eval.DownNodes;
 import dev.upg.run.eval.Globals;
+import dev.upg.run.eval.ListedPorts;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.Reporter;
@@ -42,6 +43,20 @@ public final class Planning implements Stoppable {
   /** Plans without a node that is dead. */
   public void giveUp(String node, String reason) {
     run.ledger().giveUp(node, "", reason, List.of());
+  }
+
+  /** Only lists the servers of the bare hosts. Returns nothing if it is stopped, or if a default fails: the run reports that. */
+  public List<ListedPorts> listServers() {
+    run.stopping().entered(Thread.currentThread(), false);
+    try {
+      var top = Globals.firstFrame(Planner.context(program, run, new Foresight()));
+      return program.bound().program().groups().values().stream().flatMap(group -> ListedPorts.of(group, top).stream()).toList();
+    } catch (Failure | Stopped | Unexpected incomplete) {
+      return List.of();
+    } finally {
+      run.stopping().left(Thread.currentThread());
+      Thread.interrupted();
+    }
   }
 
   public Result execute() {

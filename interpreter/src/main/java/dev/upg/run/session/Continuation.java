@@ -104,6 +104,11 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
     return identities().flatMap(identity -> RunIdentity.nodes(identity).stream()).distinct().toList();
   }
 
+  /** The names of the nodes that a group of the playbook has now. */
+  public List<String> nodes(String group) {
+    return List.of(identity().getOrDefault("group " + group, "").split(" ", -1));
+  }
+
   /** Groups keep the order that the run began with, so that {@code kv[0]} stays the same node. */
   Bound inOrder(Bound bound) {
     return bound.inOrder(group -> identities()

@@ -42,13 +42,26 @@ public final class EarlierNotes implements Function<String, Stream<Discovery.Ear
   /** Those of the runs in which the node had the same address, and the same variables from the inventory. */
   @Override
   public Stream<Discovery.Earlier> apply(String node) {
+    var now = RunIdentity.node(identity, node);
+    return runs().filter(run -> RunIdentity.node(run.identity(), node).equals(now)).flatMap(run -> run.notes().stream());
+  }
+
+  /** The nodes at the host's address, in the latest run that has discovered one there for this group of the inventory. */
+  public List<String> nodesAt(String host, String group) {
+    var address = RunIdentity.address(identity, host);
+    return runs().flatMap(run -> {
+      var nodes = RunIdentity.nodes(run.identity()).stream().filter(node -> RunIdentity.address(run.identity(), node).equals(address)).toList();
+      boolean isOfGroup = nodes.stream().anyMatch(node -> run.notes().stream().anyMatch(note -> note.isOf(node, group)));
+      return isOfGroup ? Stream.of(nodes) : Stream.empty();
+    }).findFirst().orElse(List.of());
+  }
+
+  private Stream<Run> runs() {
     if (runs == null) {
       runs = Stream.concat(first.stream(), stores.stream().distinct().flatMap(EarlierNotes::latest))
           .filter(run -> !own.equals(Optional.of(run.name()))).toList();
     }
-    var now = RunIdentity.node(identity, node);
-    return runs.stream().map(run -> read.computeIfAbsent(run.name(), any -> read(run)))
-        .filter(run -> RunIdentity.node(run.identity(), node).equals(now)).flatMap(run -> run.notes().stream());
+    return runs.stream().map(run -> read.computeIfAbsent(run.name(), any -> read(run)));
   }
 
   /** Clusters that share a store may have the same names and private addresses. */

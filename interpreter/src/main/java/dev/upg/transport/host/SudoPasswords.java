@@ -50,7 +50,7 @@ public final class SudoPasswords {
 
   /** Takes what the inventory has, by node name. */
   public SudoPasswords(Map<String, Given> given) {
-    this.given = Map.copyOf(given);
+    this.given = new ConcurrentHashMap<>(given);
     given.values().forEach(one -> one.plain().filter(SudoPasswords::isUsable).ifPresent(known::add));
   }
 
@@ -63,6 +63,13 @@ public final class SudoPasswords {
   public void useByDefault(String password) {
     typed = Optional.of(password);
     remember(password);
+  }
+
+  /** Gives a server that was found on a host the password of that host. */
+  public void share(String host, String server) {
+    if (given.containsKey(host)) {
+      given.put(server, given.get(host));
+    }
   }
 
   public SudoLogin of(String node) {
