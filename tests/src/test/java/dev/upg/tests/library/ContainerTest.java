@@ -102,6 +102,23 @@ class ContainerTest {
         node.run("say service.findings([server], service.Release(version: version(\"2\"), image: \"kv:2\"))[0]"));
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      10   | podman rm -v -f -i --cidfile=/run/kv.cid | [short-stop-timeout]
+      600  | podman rm -v -f -i --cidfile=/run/kv.cid | []
+      600  | podman stop --ignore -t 10 kv            | [short-stop-timeout]
+      10   | podman stop -t 600 kv ; argv[]=podman rm kv | []
+      null | docker stop kv                           | [short-stop-timeout]
+      -1   | docker stop kv                           | []
+      10   | kvctl shutdown                           | []
+      """)
+  void aUnitMustGiveItsContainerTimeToStop(String timeout, String stop, String codes) throws IOException {
+    node.file("state", RUNNING + "0 Signal={\"StopSignal\":15,\"StopTimeout\":" + timeout + "}");
+    node.program("sudo", "echo ' (ALL) NOPASSWD: ALL'");
+    node.program("systemctl", "echo LoadState=loaded; echo MainPID=7; echo 'ExecStop={ argv[]=/usr/bin/" + stop + " ; }'");
+    assertEquals(codes, node.run("say \"${server.with(unit: \"kv\").check_control().map(one -> one.code)}\""));
+  }
+
   @Test
   void anAdminCommandGetsItsPasswordFromTheEnvironment() throws IOException {
     assertEquals("exec -i -e PASSWORD -- kv kvctl a b sesame", node.run("""

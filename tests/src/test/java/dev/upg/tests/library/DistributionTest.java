@@ -29,6 +29,7 @@ final class DistributionTest {
   private static final String PLAYBOOK = """
       playbook "Packages"
       use distribution
+      use report
       use service
       inventory { group host { nodes 1..; home: path } }
       let server = service.Service(node: host[0], name: "kv", home: host[0].home, programs: ["kv"],
@@ -219,6 +220,29 @@ final class DistributionTest {
     repository.run("publish kv 5:1.3.0-1");
     assertFails("`update_os` would upgrade kv from " + OLD + " to 5:1.3.0-1",
         run(repository, release.formatted("1.2.3") + UPGRADE));
+  }
+
+  @Thorough
+  @ParameterizedTest
+  @ValueSource(strings = {"apt", "dnf"})
+  void aTrialSeesTheNewFilesAndInstallsNothing(String manager) throws Exception {
+    var repository = running(manager);
+    repository.run("publish dep 1-1; publish kv " + NEW + " dep");
+    var said = run(repository, """
+        let release = service.release([server], "newest", packages: ["kv"])
+        server.stage(release)
+        server.require_trial(release, [], trial -> check(trial))
+        probe check(trial: service.Trial) -> list<report.Finding> {
+          say trial.root
+          say trial.execute(["cat"] + ["kv.conf", "dep.conf", "kv-tools.conf"].map(file -> trial.staged(file)))?.lines?.join(", ") ?? ""
+          return trial.check_start(["kv", "--version"])
+        }
+        """);
+    assertEquals("default of " + NEW + ", default of 1-1, default of " + OLD, said.getLast());
+    assertFalse(Files.exists(Path.of(said.getFirst()).getParent()));
+    assertEquals("kv=" + OLD + " kv-tools=" + OLD, repository.run("installed"));
+    upgrade(repository, "newest");
+    assertEquals("dep=1-1 kv=" + NEW + " kv-tools=" + OLD, repository.run("installed"));
   }
 
   private LocalRepository running(String manager) throws Exception {

@@ -102,6 +102,18 @@ class PodmanTest {
   }
 
   @Test
+  void theNewImageIsTriedWhileTheOldOneRuns() throws Exception {
+    shell("podman run -d --name kv kv:1 sh /bin/server");
+    var trial = "server.require_trial(release, [], trial -> trial.check_start([\"sleep\", \"--version\"]))";
+    assertEquals("", node.run(trial));
+    shell("""
+        printf '#!/bin/sh\\nexit 132\\n' > image/bin/sleep
+        tar -C image -c . | podman import -q -c ENV=PATH=/bin - localhost/kv:2""");
+    assertContains("sleep for 2 doesn't run: exit status 132", node.run(trial));
+    assertEquals("kv", shell("podman ps --all --format {{.Names}}"));
+  }
+
+  @Test
   void whatCannotBeRecreatedIsRefusedWhileItRuns() throws Exception {
     assertRefused("--rm", "would delete it");
     assertRefused("-v /data", "would lose the anonymous volume /data");

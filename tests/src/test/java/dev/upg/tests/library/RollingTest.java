@@ -116,6 +116,17 @@ class RollingTest extends ToyServers {
   }
 
   @Test
+  void aWaitThatCannotEndFailsWithTheServersReason() throws IOException {
+    editModule("action hand_over", """
+        probe has_started(node: Member) -> bool { return _read(node, "stuck") == "" }
+        probe fatal_problems(node: Member) -> list<string> { return _read(node, "stuck").lines() }
+        action hand_over""");
+    assertEnds(upgrade(INSTALL + "; echo no donor > stuck", "--limit", "b"), FAILED, "b was started, but can't recover: no donor");
+    Files.delete(folder.resolve("b/stuck"));
+    assertEnds(session.run("resume"), 0);
+  }
+
+  @Test
   void aPlanAnnouncesNoSecondRestart() {
     var plan = session.run("plan", "upgrade.upg", "-i", "hosts.ini", "--set", "version=2.0", "--set",
         "install_command=" + INSTALL);
@@ -154,11 +165,6 @@ class RollingTest extends ToyServers {
     kill("c");
     var seen = upgrade(INSTALL, "--limit", "b", "--set", "heal_timeout=3s").seen();
     assertTrue(seen.contains("and so first: b\n") && seen.contains("outside this run's limit: c\n"), seen);
-  }
-
-  private void editModule(String text, String replacement) throws IOException {
-    var module = folder.resolve("toy.upg");
-    Files.writeString(module, Files.readString(module).replace(text, replacement));
   }
 
   @Test

@@ -61,6 +61,11 @@ abstract class ToyServers {
         .concat(Stream.of("run", playbook, "-i", "hosts.ini"), Stream.of(options)).toArray(String[]::new));
   }
 
+  void editModule(String text, String replacement) throws IOException {
+    var module = folder.resolve("toy.upg");
+    Files.writeString(module, Files.readString(module).replace(text, replacement));
+  }
+
   String events() throws IOException {
     return String.join(" ", Files.readAllLines(folder.resolve("events")));
   }
