@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Debian's ZooKeeper. Its service is a SysV script, so the unit has no main process.
+# Debian's ZooKeeper. Its service is a SysV script, so the unit has no main process. The servers log in to each other with SASL.
 
 export PORT=2181
 
@@ -14,9 +14,17 @@ offer_updates() { offer_revision zookeeperd zookeeper libzookeeper-java; }
 
 configure() {
   on "$1" tee /etc/zookeeper/conf/myid <<< "${1#m}" > /dev/null
-  printf '%s\n' dataDir=/var/lib/zookeeper "server."{1="$NET.11",2="$NET.12",3="$NET.13"}:2888:3888 |
+  printf '%s\n' dataDir=/var/lib/zookeeper "server."{1="$NET.11",2="$NET.12",3="$NET.13"}:2888:3888 \
+    quorum.auth.{enable,learnerRequire,serverRequire}Sasl=true |
     on "$1" tee -a /etc/zookeeper/conf/zoo.cfg > /dev/null
-  on "$1" tee -a /etc/default/zookeeper <<< 'JAVA_OPTS="-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"' > /dev/null
+  on "$1" tee -a /etc/default/zookeeper > /dev/null << END
+JAVA_OPTS="-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.security.auth.login.config=/etc/zookeeper/jaas.conf"
+END
+  put "$1" /etc/zookeeper/jaas.conf -m 640 -g zookeeper << END
+QuorumServer { org.apache.zookeeper.server.auth.DigestLoginModule required user_peer="peer-secret"; };
+QuorumLearner { org.apache.zookeeper.server.auth.DigestLoginModule required username="peer" password="peer-secret"; };
+Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_app="app-secret"; };
+END
   # `enable --now` doesn't start a SysV service.
   on "$1" systemctl -q enable zookeeper
   on "$1" systemctl start zookeeper

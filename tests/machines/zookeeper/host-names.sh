@@ -18,7 +18,8 @@ with_one_down() {
 
 JOB=check upg 0 run
 upg 0 plan --set version=newest
-says 'found on m1, m2, m3: home=/etc/zookeeper .*unit=zookeeper .*package=zookeeperd'
+says 'found on m1, m2, m3: .*unit=zookeeper .*package=zookeeperd'
+says 'home=/etc/zookeeper \(a guess\)'
 
 on m1 sed -i '1i JAVA_TOOL_OPTIONS=-Dzookeeper.snapshot.trust.empty=true' /etc/default/zookeeper
 on m2 touch /var/lib/zookeeper/initialize

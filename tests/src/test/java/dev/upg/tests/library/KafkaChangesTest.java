@@ -148,7 +148,7 @@ class KafkaChangesTest {
 
   private String release(String version) throws IOException {
     for (var file : new String[]{"bin/kafka-topics.sh", "bin/kafka-configs.sh", "bin/kafka-features.sh",
-        "bin/kafka-log-dirs.sh", "bin/kafka-metadata-quorum.sh", "config/server.properties",
+        "bin/kafka-log-dirs.sh", "bin/kafka-metadata-quorum.sh", "bin/kafka-storage.sh", "config/server.properties",
         "libs/kafka_2.13-" + version + ".jar",
         "libs/zstd-jni-1.5.6-10.jar"}) {
       kafka.file("new/" + file, "");
@@ -205,6 +205,16 @@ class KafkaChangesTest {
     kafka.run(ask);
     assertFalse(Files.isSymbolicLink(directory));
     assertTrue(Files.exists(home.resolve("data/ready")));
+  }
+
+  @Test
+  void theResidentJvmNeedsNoHomeDirectory() throws IOException {
+    kafka.file("libs/kafka-clients-4.1.0.jar", "");
+    kafka.tool("run-class", "case $1 in *.java) echo \"$2\" > resident ;; *) echo FinalizedVersionLevel ;; esac");
+    kafka.tool("features", "exec $(dirname $0)/kafka-run-class.sh Features \"$@\"");
+    kafka.profile("export HOME=/dev/null/none");
+    kafka.run("say \"${cluster.finalized(n4, version(\"4.1.0\"))}\"");
+    assertContains(home + "/.upg/kafka-", read("resident"));
   }
 
   /** The server has no start script, so each restore ends with a failed start. */
@@ -358,6 +368,32 @@ class KafkaChangesTest {
     }
   }
 
+  /** The stand-in for kafka-storage.sh prints the last value of {@code error}, and fails if there is one. */
+  @Thorough
+  @ParameterizedTest(name = "{0} {1}")
+  @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+      error=ConfigException: Invalid value 1            |                      | a=b    | rejects its configuration: Invalid value 1
+      error=ConfigException: Invalid value 1            |                      | error= | passed
+      error=ConfigException: Invalid value 1            | --override error=    | a=b    | passed
+      error=Found problem:  /data is not formatted.     |                      | a=b    | can't use its log directories: /data is not
+      error=Unrecognized VM option UseConcMarkSweepGC   |                      | a=b    | doesn't run: Unrecognized VM option
+      node.id=5                                         |                      | a=b    | node.id=5, but its data is that of node.id=4
+      listeners=SSL://:1;ssl.keystore.location=/gone    |                      | a=b    | can't read /gone: No such file
+      listeners=PLAINTEXT://:1;ssl.keystore.location=/a |                      | a=b    | passed
+      """)
+  void theNextConfigurationIsTriedBeforeTheFirstStop(String properties, String options, String change, String outcome)
+      throws IOException {
+    kafka.file("config/server.properties", properties.replace(";", "\n"));
+    kafka.tool("storage", "echo 'Found metadata: {node.id=4}'; ! sed -n s/^error=//p \"$3\" | tail -n 1 | grep .");
+    var changes = kafka.file("changes.properties", change);
+    try (var port = start("", options == null ? "" : options)) {
+      assertContains(outcome, kafka.run("""
+          let rollout = service.Rollout(service.Release(version("4.1.0"), kind: "restart"))
+          kafka.Cluster([members[3]]).try_release(rollout, "%s"); say "passed"
+          """.formatted(changes)) + " at " + port);
+    }
+  }
+
   private static String preflight(String arguments) {
     return "let rollout = cluster.for_restart(service.Restart(), service.Pace(1s))\n"
         + "cluster.preflight(rollout.with(room: 1B), " + arguments + "); say \"passed\"";
@@ -449,6 +485,7 @@ class KafkaChangesTest {
       process.roles=controller;#listeners=C://old:1;listeners=C://k:9093                 | k 9093
       process.roles=broker;listeners=A://192.0.2.1:9094;advertised.listeners=A://k:9094  | k 9094
       process.roles=broker;listeners=A://:9094;advertised.listeners=A://proxy:443        | none 9094
+      process.roles=broker;listeners=SSL://k:9092,PLAINTEXT://k:9094                     | k 9094
       process.roles=broker                                                               | none none
       """)
   void theRunningServerTellsItsPathsAndItsListener(String properties, String listener) throws IOException {

@@ -47,6 +47,7 @@ final class KafkaStandIns {
     prints("topics", recorded("topics-3.9.1"));
     prints("log-dirs", recorded("log-dirs-3.9.1"));
     prints("metadata-quorum", recorded("quorum-dedicated-3.9.1"));
+    prints("storage", "");
     prints("configs", recorded("configs-excerpt-3.9.1"));
   }
 

@@ -1,6 +1,7 @@
 package dev.upg.tests.library;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
@@ -114,6 +115,23 @@ class ZookeeperStartTest {
         let found = zookeeper.discover(host[0])
         say ["port", "address", "tls_config"].map(name -> found[name]?.file_name() ?? "none").join(" ")
         """));
+  }
+
+  @Test
+  void theParserGetsACopyThatIsRemoved() throws IOException {
+    var config = Files.writeString(home.resolve("zoo.cfg"), "electionAlg=1");
+    Files.writeString(Files.createDirectories(home.resolve("jdk/bin")).resolve("java"), """
+        #!/bin/sh
+        for last; do :; done
+        case $last in *.cfg) printf %s "$last" > parsed; echo "rejected $(cat "$last")" ;; esac
+        """);
+    StandInServer.install(home, "3.8.4", "-cp lib zookeeper.QuorumPeerMain zoo.cfg");
+    ScriptFiles.run("sh", "-ec", "cd \"$0\"; chmod +x jdk/bin/java; JAVA_HOME=$PWD/jdk sh start", home.toString());
+    var said = machine(0, "zoo.cfg", "string = \"sh start\"").said(home,
+        "zookeeper.try_release(host, service.Rollout(service.Release(version(\"3.8.4\"), kind: \"restart\")))");
+    assertTrue(said.getLast().contains("ZooKeeper rejects zoo.cfg: electionAlg=1"), said::toString);
+    assertFalse(Files.exists(Path.of(Files.readString(home.resolve("parsed"))).getParent()));
+    assertTrue(Files.exists(config));
   }
 
   private String upgrade(String config, String source, String expected) throws IOException {
