@@ -62,7 +62,7 @@ record EditReview(Frame top, Questions questions, Ledger ledger, History history
         .forEach((item, changes) -> {
           var first = firstRequests.get(item);
           if (history.isDone(item) && first != null && different.containsAll(changes) && !changedSince.contains(item)
-              && changes.stream()
+              && !onlyPrepare(changes.stream()) && changes.stream()
                   .noneMatch(change -> edits.containsKey(change) && edits.get(change).what().equals(change.what()))) {
             changes.forEach(change -> edits.putIfAbsent(change, first));
             replaced.addAll(changes);
@@ -116,10 +116,14 @@ record EditReview(Frame top, Questions questions, Ledger ledger, History history
   private void decide(List<EditedCommand> commands, Function<Entry.Intent, Request> request) {
     var open = commands.stream().filter(command -> needsAnswer(command, request.apply(command.first()))).toList();
     var ofLibrary = open.stream().filter(EditedCommand::isOfLibrary).toList();
-    var libraryChoice = ofLibrary.isEmpty() ? Choice.DEFAULT : ask(EditedCommand.libraryQuestion(ofLibrary));
+    // Until a server is touched, the library stages a corrected release instead of the wrong one.
+    boolean restages = onlyPrepare(history.all(Entry.Intent.class));
+    var libraryChoice = ofLibrary.isEmpty() || restages ? Choice.DEFAULT : ask(EditedCommand.libraryQuestion(ofLibrary));
     for (var command : commands) {
       var choice = ledger.instructions().edited();
-      if (open.contains(command)) {
+      if (restages && choice == Choice.DEFAULT && command.isOfLibrary()) {
+        choice = Choice.RERUN;
+      } else if (open.contains(command)) {
         choice = command.isOfLibrary() ? libraryChoice : ask(command.question());
       }
       if (choice == Choice.DEFAULT && command.isReplaced()) {
@@ -128,6 +132,10 @@ record EditReview(Frame top, Questions questions, Ledger ledger, History history
       }
       settle(command.changes(), request, choice);
     }
+  }
+
+  private static boolean onlyPrepare(Stream<Entry.Intent> changes) {
+    return changes.allMatch(change -> change.meaning().onlyPrepares());
   }
 
   private boolean needsAnswer(EditedCommand command, Request request) {

@@ -24,6 +24,7 @@ final class Foresight {
   private final Deque<Way> ways = new ArrayDeque<>();
   private Optional<String> lastChange = Optional.empty();
   private final Set<String> restarted = new HashSet<>();
+  private final Set<List<String>> staged = new HashSet<>();
 
   Foresight() {
     open.push(new ArrayList<>());
@@ -32,6 +33,7 @@ final class Foresight {
   /** For what is asked ahead: there, too, what is looked at counts as of now. */
   Foresight ahead() {
     var next = new Foresight();
+    next.staged.addAll(staged);
     next.lastChange = lastChange;
     return next;
   }
@@ -71,6 +73,11 @@ final class Foresight {
   /** The nodes that the plan has taken out of service. Their present state says nothing about the run from here on. */
   Set<String> restarted() {
     return restarted;
+  }
+
+  /** The library's preparing changes so far, each as its node and its command. */
+  Set<List<String>> staged() {
+    return staged;
   }
 
   /** The value of a look counts as of now when something was changed before. */

@@ -1,5 +1,6 @@
 package dev.upg.run.plan;
 
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.OnResume;
@@ -10,6 +11,7 @@ import dev.upg.run.effect.Effects;
 import dev.upg.run.effect.LiveEffects;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Site;
+import java.util.List;
 import java.util.Optional;
 import org.apache.commons.lang3.StringUtils;
 
@@ -30,6 +32,13 @@ record PlannedEffects(RunServices run, Foresight foresight) implements Effects {
     var reporter = run.reporter();
     var node = effect.node().name();
     var text = reporter.hideSecrets(effect.text());
+    var title = Lines.squeezed(Lines.openingComment(text).orElse(text));
+    var name = node + ": " + StringUtils.abbreviate(title, "…", NAME);
+    var meaning = site.meaning(at, effect::programs);
+    // In a run, the library finds what it has staged, and doesn't stage it again.
+    if (meaning.onlyPrepares() && LibrarySource.contains(at) && !foresight.staged().add(List.of(node, text))) {
+      return effect.unknown(name);
+    }
     var target = site.changesCluster() ? "the cluster" : node;
     if (effect instanceof CommandEffect command) {
       var request = command.request();
@@ -41,11 +50,9 @@ record PlannedEffects(RunServices run, Foresight foresight) implements Effects {
       foresight.tell(new PlanItem.Change(node, text, Optional.empty(), Optional.empty(), Optional.empty(),
           effect.timeout(), target, foresight.choice()));
     }
-    if (site.meaning(at, effect::programs).takesDown()) {
+    if (meaning.takesDown()) {
       site.node().ifPresent(foresight.restarted()::add);
     }
-    var title = Lines.squeezed(Lines.openingComment(text).orElse(text));
-    var name = node + ": " + StringUtils.abbreviate(title, "…", NAME);
     foresight.changed(name);
     foresight.report(name);
     return effect.unknown(name);

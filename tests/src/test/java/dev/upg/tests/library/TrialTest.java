@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.upg.Gate;
+import dev.upg.Thorough;
 import dev.upg.cli.Session;
 import dev.upg.clusters.script.ScriptFiles;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The new program is tried on every node before the first stop. It is the script {@code bin/tool}. */
-@Gate
 class TrialTest extends ToyServers {
   @BeforeEach
   void declareTheCheck() throws IOException {
@@ -31,17 +31,18 @@ class TrialTest extends ToyServers {
     }
   }
 
+  @Gate
   @Test
   void aFaultOnTheLastNodeStopsNoServerAndAResumeTriesAgain() throws IOException {
     Files.createFile(folder.resolve("c/old-cpu"));
     var result = install("[ ! -e old-cpu ] || { ulimit -c 0; kill -ILL $$; }");
     assertEnds(result, FAILED, "c: tool for 2.0 doesn't run", "exit status 132", "[program-fails]");
-    System.out.println(result.seen());
     assertEquals("", events());
     Files.delete(folder.resolve("c/old-cpu"));
     assertEnds(session.run("resume", "--approve", "finalize"), 0);
   }
 
+  @Thorough
   @Test
   void aCorrectedArchiveIsTriedOnAllNodesAgain() throws IOException {
     assertEnds(install("case $1$PWD in --check*/b) echo unknown setting; exit 1; esac"), FAILED,
@@ -53,6 +54,19 @@ class TrialTest extends ToyServers {
     assertEnds(session.run("resume", "--accept", "program-fails=it does", "--approve", "finalize"), 0);
   }
 
+  @Thorough
+  @Test
+  void anArchiveThatIsCorrectedAfterAStopIsTriedInEachLaterTurn() throws IOException {
+    Files.createFile(folder.resolve("b/broken-2.0"));
+    assertEnds(install("true"), FAILED, "toyd on b didn't start");
+    Files.delete(folder.resolve("b/broken-2.0"));
+    Files.move(archive("case $PWD in */c) exit 9; esac"), folder.resolve("other.tgz"));
+    assertEnds(session.run("resume", "--set", "archive=" + folder.resolve("other.tgz"), "--accept-changes"), FAILED,
+        "c: tool for 2.0 doesn't run");
+    assertFalse(events().contains("stop-c"), events());
+  }
+
+  @Thorough
   @Test
   void aServerThatIsDownIsRepairedFirst() throws IOException {
     kill("c");
@@ -60,6 +74,7 @@ class TrialTest extends ToyServers {
     assertEquals("( start-c )", events());
   }
 
+  @Thorough
   @Test
   void aProgramThatNeedsItsStartCommandIsNotRefused() throws IOException {
     tool("b", "exit 127");
@@ -67,6 +82,7 @@ class TrialTest extends ToyServers {
     assertFalse(Files.exists(folder.resolve("a/.packages")));
   }
 
+  @Thorough
   @Test
   void aRestartChecksTheFileThatItWillInstall() throws IOException {
     Files.writeString(folder.resolve("restart.upg"), Files.readString(folder.resolve("upgrade.upg"))
@@ -77,11 +93,12 @@ class TrialTest extends ToyServers {
     assertEquals("on\n", Files.readString(folder.resolve("a/fsync")));
   }
 
+  @Gate
   @Test
-  void aPlanStagesNothing() throws IOException {
+  void aPlanStagesNothingAndListsTheUploadOnce() throws IOException {
     var plan = session.run("plan", "upgrade.upg", "-i", "hosts.ini", "--set", "version=2.0", "--set", "archive=" + archive("exit 1"));
     assertEnds(plan, 0, "try the program");
-    System.out.println(plan.seen());
+    assertEquals(1, plan.seen().lines().filter(line -> line.contains("send 2.0.tgz")).count(), plan.seen());
     assertFalse(Files.exists(folder.resolve("a/.packages")));
   }
 
