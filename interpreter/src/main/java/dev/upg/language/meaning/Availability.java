@@ -2,7 +2,7 @@ package dev.upg.language.meaning;
 
 /**
  * What upg knows of one server, and the one rule for "up again": after a stop, something must start the server, and then a check must pass.
- * Neither counts alone. The less is known of the start, the more is required of the check. The constants are in the order of an outage.
+ * Neither counts alone. The less is known of the start, the more is required of the check.
  */
 public enum Availability {
   UP,

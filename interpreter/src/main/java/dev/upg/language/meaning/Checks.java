@@ -244,8 +244,9 @@ public final class Checks {
     }
     var named = check.named(signature.name(), wanted);
     var returned = call.result().map(result -> of(result, wanted)).orElse(NONE);
-    if (returned.meaning() == CheckMeaning.STOPPED && !Vocabulary.WORK.names(signature.name())) {
-      return named.showing(CheckMeaning.STOPPED, false);
+    if (returned.meaning() == CheckMeaning.STOPPED) {
+      // The process that is gone may be a job's. Either way, that is no health check.
+      return named.showing(Vocabulary.WORK.names(signature.name()) ? named.meaning() : CheckMeaning.STOPPED, false);
     }
     if (returned.meaning() != CheckMeaning.NONE) {
       // No name makes up for a body that only passes if a command fails.

@@ -167,11 +167,6 @@ public final class Commands {
         && (Shapes.undoes(later, earlier) || undo.filter(table.undoes(later)::contains).isPresent());
   }
 
-  /** Whether any one of its servers is enough, by its name. */
-  public boolean isStateless(Declaration.Group group) {
-    return table.is(Trait.STATELESS, new Invocation(List.of("", group.name().text())));
-  }
-
   /** Whether a change commits the cluster to its new version. */
   public boolean finalizes(Term change) {
     return change.marks().has(Mark.Kind.FINALIZES) || has(Trait.FINALIZES, change);

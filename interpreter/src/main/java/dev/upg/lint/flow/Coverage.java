@@ -78,7 +78,7 @@ record Coverage(Commands commands, CheckedModule module, Foreach loop, Optional<
   /** What the marks of its probes say against a check. One sound probe is enough, unless a function around it excuses the node. */
   Optional<Flaw> byMarks(Term check) {
     if (check.node() instanceof Expression.Binary test && check.at(test.left()).calledName().endsWith("version")
-        && group.filter(commands::isStateless).isEmpty() && check.at(test.left()).callee().isPresent()) {
+        && check.at(test.left()).callee().isPresent()) {
       return Flaw.of(check, "can pass before the server has caught up", "Also check the server's health.", false);
     }
     var parts = check.parts(part -> !isClosed(part) && Nodes.around(part).isEmpty()
@@ -168,12 +168,11 @@ record Coverage(Commands commands, CheckedModule module, Foreach loop, Optional<
   }
 
   private Optional<Flaw> unlessClusterWide(Term check, String reason, boolean certain) {
-    boolean isNamedSo = isClusterWide(check, Term::calledName);
-    return isNamedSo && isClusterWide(check, Wording::libraryName)
+    return isClusterWide(check, Term::calledName) && isClusterWide(check, Wording::libraryName)
         ? Optional.empty()
         : Flaw.of(check, reason, "After the change, check `" + loop.variable().text()
             + "` or all nodes. If this probe sees the whole cluster, mark it `## @gate`.",
-            certain && !isNamedSo && seesOneServer(check));
+            certain && seesOneServer(check));
   }
 
   private boolean isClusterWide(Term check, Function<Term, String> name) {

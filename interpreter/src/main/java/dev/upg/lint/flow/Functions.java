@@ -7,7 +7,6 @@ import dev.upg.language.check.Marks;
 import dev.upg.language.check.ModuleCache;
 import dev.upg.language.command.CommandTable;
 import dev.upg.language.command.CommandText;
-import dev.upg.language.meaning.Availability;
 import dev.upg.language.meaning.Bodies;
 import dev.upg.language.meaning.Changes;
 import dev.upg.language.meaning.Gate;
@@ -115,7 +114,7 @@ public final class Functions {
 
     var marker = new Expression.NoneLiteral(body.span());
     var paths = new HealthPaths(this, module, any -> true);
-    var dirty = paths.follow(statements, new Health(null, null, marker, null, Availability.UP)).completed()
+    var dirty = paths.follow(statements, Health.WHOLE.disrupted(marker).nextRound()).completed()
         .reduce(paths::join);
 
     var looking = new Looking(this, module);

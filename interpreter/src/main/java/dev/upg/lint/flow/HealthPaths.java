@@ -97,6 +97,11 @@ public final class HealthPaths implements Paths<Health> {
   }
 
   @Override
+  public boolean mayHoldAtOnce(Statement check, Expression condition, Health before) {
+    return !before.server().lacksStart() || server.get().mayHoldAtOnce(check, condition, before.server());
+  }
+
+  @Override
   public Health failed(Health before, Health after) {
     return onFailure;
   }
@@ -170,8 +175,10 @@ public final class HealthPaths implements Paths<Health> {
     boolean isUp = before.down() == null
         || (rounds.get().clears(check, wanted, before.down(), false)
             && rounds.get().suffices(check, proof, before.down(), before.server()));
-    return before.passed(isUp ? gate : Gate.NONE,
-        before.earlier() == null || rounds.get().clears(check, wanted, before.earlier(), true) ? gate : Gate.NONE);
+    boolean isEarlierUp = before.earlier() == null
+        || (rounds.get().clears(check, wanted, before.earlier(), true)
+            && rounds.get().suffices(check, proof, before.earlier(), before.earlierServer()));
+    return before.passed(isUp ? gate : Gate.NONE, isEarlierUp ? gate : Gate.NONE);
   }
 
   /** Follows the stops and starts of the round's server. A supervisor may start it too, so nothing certain depends on this. */

@@ -89,11 +89,10 @@ public final class Looking implements Paths<Boolean> {
           .anyMatch(words -> words.names(test.arguments().getLast().lambdaBody().calledName()));
     }
     return !text.contains("!=") && Nodes.groups(test.parts()).stream()
-        .anyMatch(group -> !functions.commands().isStateless(group)
-            && (Coverage.leastCount(test).filter(least -> Vocabulary.UP.names(text) && least <= group.min() / 2 + 1)
-                .isPresent()
-                || (text.matches(".*\\) (<= 1|< 2)")
-                    && (text.contains("not ") ? Vocabulary.UP : Vocabulary.DOWN).names(text))));
+        .anyMatch(group -> Coverage.leastCount(test)
+            .filter(least -> Vocabulary.UP.names(text) && least <= group.min() / 2 + 1).isPresent()
+            || (text.matches(".*\\) (<= 1|< 2)")
+                && (text.contains("not ") ? Vocabulary.UP : Vocabulary.DOWN).names(text)));
   }
 
   /** Disk space, files and versions say nothing about health, unless every server must tell its version. */

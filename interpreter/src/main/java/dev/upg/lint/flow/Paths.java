@@ -49,6 +49,11 @@ public interface Paths<S> {
     return Optional.of(before);
   }
 
+  /** Whether an {@code ensure} can pass without running its block, or a wait without its {@code repeating}. */
+  default boolean mayHoldAtOnce(Statement check, Expression condition, S before) {
+    return true;
+  }
+
   /** The scopes of a {@code with} are left: at the end of its block, and when that fails or returns. */
   default S left(Statement.With with, S before) {
     return before;
@@ -108,10 +113,14 @@ public interface Paths<S> {
   }
 
   private Ends<S> ensure(Statement.Ensure ensure, S start) {
-    var body = follow(ensure.body().statements(), start);
-    var ends = either(alsoFails(reached(start), start), body);
+    var ends = remedied(ensure, ensure.condition(), ensure.body().statements(), start);
     return new Ends<>(ends.normal.map(known -> after(ensure, known)), ends.returned,
         merge(ends.failed, ends.normal));
+  }
+
+  private Ends<S> remedied(Statement check, Expression condition, List<Statement> remedy, S start) {
+    var ends = follow(remedy, start);
+    return alsoFails(mayHoldAtOnce(check, condition, start) ? either(reached(start), ends) : ends, start);
   }
 
   private Ends<S> with(Statement.With with, S start) {
@@ -158,7 +167,7 @@ public interface Paths<S> {
 
   private Ends<S> await(WaitUntil wait, S start) {
     var nudge = wait.repeating().map(repeating -> repeating.body().statements()).orElse(List.of());
-    var nudged = alsoFails(either(reached(start), follow(nudge, start)), start);
+    var nudged = remedied(wait, wait.condition(), nudge, start);
     var waiting = nudged.normal.orElse(start);
     var held = new Ends<S>(Optional.of(after(wait, waiting)), nudged.returned, nudged.failed);
     return wait.otherwise().map(block -> either(held, follow(block.statements(), waiting)))

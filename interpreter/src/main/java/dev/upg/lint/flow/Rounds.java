@@ -1,6 +1,7 @@
 package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.Mark;
 import dev.upg.language.command.Invocation;
 import dev.upg.language.meaning.Availability;
 import dev.upg.language.meaning.Availability.Proof;
@@ -80,8 +81,9 @@ public final class Rounds {
   /** What is wrong with the check that follows a change, if one does. */
   public Optional<Flaw> flawAfter(Expression change) {
     if (left.server() == Availability.STOPPED && left.down().equals(change)) {
-      return Optional.of(new Flaw(loop.variable().span(), "no known start follows the stop of this node",
-          "Start the server, then check its health. If an action here starts it, mark that `## @starts`.",
+      return Optional.of(new Flaw(loop.variable().span(), "its stop is not always followed by a known start",
+          "Start the server outside any `if`, or with `ensure`, then check its health. "
+              + "If an action here starts it, mark that `## @starts`.",
           Doubt.MARKS));
     }
     return Optional.ofNullable(flaws.get(change));
@@ -90,15 +92,23 @@ public final class Rounds {
   /** Whether a check is strong enough for the state in which a change has left its server. */
   boolean suffices(Term check, Supplier<Proof> proof, Expression change, Availability server) {
     if (server == Availability.STOPPED) {
-      // It may be stopped for good. Then the library's check of the remaining servers is all that the next round needs.
-      return server.isUpAfter(proof.get())
-          || check.reaches(called -> called.module().isLibrary() && called.marks().checksHealth());
+      // The library may have stopped it for good. Then the next round only needs a check of the remaining servers.
+      return server.isUpAfter(proof.get()) || (isOfLibrary(check) && Term.of(change, module)
+          .reaches(called -> called.module().isLibrary() && called.marks().has(Mark.Kind.DISRUPTS)));
     }
     if (doubt != Doubt.CHECKS || !server.isOutage() || server.isUpAfter(proof.get())) {
       return true;
     }
+    // A monitor's gate covers no node by its mark, but its query can name one.
+    if (server == Availability.STARTED && isOfLibrary(check) && check.isAbout(loop)) {
+      return true;
+    }
     flaws.putIfAbsent(change, tooWeak(check.node().span(), server));
     return false;
+  }
+
+  private static boolean isOfLibrary(Term check) {
+    return check.reaches(called -> called.module().isLibrary() && called.marks().checksHealth());
   }
 
   private static Flaw tooWeak(Span check, Availability server) {

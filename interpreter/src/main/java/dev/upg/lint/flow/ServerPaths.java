@@ -27,6 +27,9 @@ import java.util.stream.Stream;
  */
 record ServerPaths(Functions functions, Changes meanings, Term function,
     List<CheckedFunction> calls) implements Paths<Availability> {
+  private static final List<Availability> BY_CAUTION = List.of(Availability.UP, Availability.IN_DOUBT,
+      Availability.STARTED, Availability.PERHAPS_STARTED, Availability.DISRUPTED, Availability.STOPPED);
+
   static ServerPaths of(Functions functions, CheckedModule playbook) {
     return new ServerPaths(functions, functions.meanings(playbook), Term.of(playbook.unit(), playbook), List.of());
   }
@@ -83,6 +86,11 @@ record ServerPaths(Functions functions, Changes meanings, Term function,
     };
   }
 
+  @Override
+  public boolean mayHoldAtOnce(Statement check, Expression condition, Availability before) {
+    return !before.lacksStart() || !Proofs.atBest(check, function.at(condition), true).isAtLeast(Proof.CHECK);
+  }
+
   private Availability checked(Statement check, Expression condition, Availability before) {
     return checked(Proofs.atBest(check, function.at(condition), true), before);
   }
@@ -109,8 +117,8 @@ record ServerPaths(Functions functions, Changes meanings, Term function,
     return either(one, other);
   }
 
-  /** A stop on either path counts, and so does a start: the other path may have found the server in that state. */
+  /** The state that needs more to be up again. */
   static Availability either(Availability one, Availability other) {
-    return one.compareTo(other) >= 0 ? one : other;
+    return BY_CAUTION.indexOf(one) >= BY_CAUTION.indexOf(other) ? one : other;
   }
 }

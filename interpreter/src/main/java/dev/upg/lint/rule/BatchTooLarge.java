@@ -72,8 +72,8 @@ final class BatchTooLarge {
       return;
     }
     var group = nodes.get().group();
-    boolean stateless = commands.isStateless(group)
-        || (!disruptions.isEmpty() && disruptions.stream().allMatch(change -> commands.has(Trait.STATELESS, change)));
+    boolean stateless = !disruptions.isEmpty()
+        && disruptions.stream().allMatch(change -> commands.has(Trait.STATELESS, change));
     var known = at.hostsOf(group.name().text()).map(hosts -> (long) hosts.size());
     long least = known.orElse(group.min());
     // A percentage is rounded down, so the next few sizes can be worse than the smallest.
@@ -129,7 +129,6 @@ final class BatchTooLarge {
     } else if (trace.events().stream().anyMatch(event -> trace.marks(event, Mark.Kind.SHARDED).findAny().isPresent())
         || loop.orderBy().filter(BatchTooLarge::isDomain).isPresent()
         || (nodes.filters().stream().allMatch(filter -> Leadership.KNOWN.of(filter) == 0)
-            && !Vocabulary.FOLLOWER.names(nodes.group().name().text())
             && nodes.group().variables().stream().anyMatch(one -> Vocabulary.SHARD.names(one.name().text())))) {
       at.report("This batch can take down several replicas of the same data",
           call.orElse(loop.sizes().getLast().span()), "any nodes may go together",

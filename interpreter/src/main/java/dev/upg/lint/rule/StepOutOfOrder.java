@@ -14,6 +14,7 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.flow.Nodes;
 import dev.upg.lint.flow.Trace;
+import dev.upg.lint.flow.Wording;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -64,12 +65,17 @@ final class StepOutOfOrder {
           && check.term().at(require.condition()).arguments().getLast().lambdaBody().called().equals(pick.called())
           && !require.condition().span().text().contains("!="));
     }
-    return trace.installs(change) && !trace.goesBack(change) && (test.node() instanceof Expression.Binary binary
+    return trace.installs(change) && !isGivenEarlierVersion(change) && (test.node() instanceof Expression.Binary binary
         ? binary.operator().symbol().matches(holds ? "==|>=" : "!=|<")
             && binary.span().text().matches("(?is).*version.*[=<].*(target|version|release).*")
             && !Vocabulary.EARLIER.names(binary.right().span().text())
             && !binary.right().span().text().matches("(?s).*(\\(|min).*")
         : !holds && Nodes.isDue(pick));
+  }
+
+  private static boolean isGivenEarlierVersion(Trace.Event change) {
+    var arguments = change.site().text().replaceAll("[\\w.]+\\s*\\(", "(");
+    return Vocabulary.EARLIER.names(Wording.of(change.term()) + " " + arguments);
   }
 
   private static void inScope(Trace.Event event, Term scope, Place at) {

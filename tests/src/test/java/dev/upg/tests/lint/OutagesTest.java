@@ -34,6 +34,24 @@ final class OutagesTest {
         Linted.all(playbook, Profile.STANDARD).stream().map(one -> one.code().id()).toList());
   }
 
+  @ParameterizedTest
+  @CsvSource({"restart, ''", "stop, no-gate"})
+  void aMonitorThatIsAskedAboutTheNodeCountsOnlyAfterAStart(String verb, String expected) {
+    var playbook = Programs.compile("""
+        playbook "Monitored"
+        use prometheus
+        inventory { group db { nodes 3.. }; group monitor { nodes 1 } }
+        let metrics = prometheus.Server(node: monitor[0])
+        foreach node in db {
+          wait until metrics.problems().is_empty() timeout 5m
+          remote node timeout 1m "systemctl %s db"
+          wait until metrics.holds("up{instance='${node.name}'}", value -> value == 1.0) timeout 5m
+        }
+        """.formatted(verb), Programs.RESOURCES.resolve("lint/monitored.upg"));
+    assertEquals(expected, Linted.all(playbook, Profile.STANDARD).stream().map(one -> one.code().word())
+        .collect(Collectors.joining(", ")));
+  }
+
   @Test
   void findingsThatNothingReadsAreKnownByTheirType() {
     var playbook = Programs.compile("""

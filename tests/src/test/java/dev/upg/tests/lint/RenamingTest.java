@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class RenamingTest {
   private static final String MEANINGLESS = "xyzzy";
   private static final List<String> NAMES = List.of("healthy", "cluster_ok", "leads", "is_replica", "failover",
-      "shard", "has_backup", "deleted");
+      "shard", "has_backup", "deleted", "quorum", "jobs_done", "revert");
   private static final String HEAD = """
       playbook "Renamed"
       inventory { group db { nodes 3..; shard: string } }
@@ -37,6 +37,9 @@ final class RenamingTest {
     var disk = "probe NAME(n: node) -> bool { return (probe n \"df /\").lines.size() > 1 }";
     var handOver = "foreach n in db { NAME(n); bounce(n); await(n) }";
     var followers = "foreach n in db where not NAME(n) { bounce(n); await(n) }";
+    var ready = "probe NAME(n: node) -> bool { return (probe n accept [0, 2] \"pg_isready\").code == 0 }";
+    var install = "action NAME(n: node) { remote n \"apt-get install -y postgresql=2\"; await(n) }";
+    var restart = "foreach n in db { remote n \"systemctl restart db\"; wait until NAME(%s) timeout 1m }";
     return List.of(new Shape("no-hand-over", handOver, ACTION, "## @step hand-over\n" + ACTION),
         new Shape("no-hand-over", handOver, ACTION, ACTION.replace("resign", "switchover")),
         new Shape("no-hand-over", followers, PROBE, LEADS),
@@ -55,9 +58,13 @@ final class RenamingTest {
             "## @step backup\n" + PROBE),
         new Shape("destroys-data", "confirm \"${NAME(db[0])}?\"; foreach n in db { remote n \"redis-cli flushall\" }",
             TEXT, "fun NAME(n: node) -> string { return \"Delete all keys\" }"),
-        new Shape("weak-gate",
-            "foreach n in db { remote n \"systemctl restart db\"; wait until NAME(db[0]) timeout 1m }",
-            PROBE, "## @gate\n" + PROBE),
+        new Shape("weak-gate", restart.formatted("db[0]"), PROBE, "## @gate\n" + PROBE),
+        new Shape("no-gate", restart.formatted("db[0]"), ready, "## @gate\n" + ready),
+        new Shape("no-gate", restart.formatted("n"),
+            "probe NAME(n: node) -> bool { return (probe n accept [0, 1] \"pgrep dbd\").code == 1 }", PROBE),
+        new Shape("step-out-of-order", TEXT.replace("NAME", "version_on")
+            + "\nlet target = \"2\"\nforeach n in db where version_on(n) == target { NAME(n) }", install,
+            install.replace("postgresql=2", "./previous/postgresql.deb")),
         new Shape("no-precondition", "require NAME(db[0]); foreach n in db { cycle(n) }", disk, "## @gate\n" + disk));
   }
 
