@@ -44,5 +44,8 @@ PATH=/dev/null printf "" 2>/dev/null && upg_printf=builtin
 
 upg_machine=
 { read -r upg_machine </etc/machine-id; } 2>/dev/null
+upg_boot=
+{ read -r upg_boot </proc/sys/kernel/random/boot_id; } 2>/dev/null
 
+printf '\n\1upg-boot %s' "$upg_boot"
 printf '\n\1upg-machine %s\n\1upg-shell %s/%s/%s/%s/%s\n' "$upg_machine" "$upg_shell" $upg_quotes $upg_group $upg_printf "${HOME-}"

@@ -11,30 +11,36 @@ import java.util.function.Consumer;
 
 /** One try of a change, from its intent in the journal to its result. A job that never started on the node is replaced by a new one. */
 final class Attempt {
+  /** When a change whose result is lost runs again without a question. */
+  enum Repeat {
+    NEVER, ON_RESUME, ALSO_AFTER_REBOOT
+  }
+
   private final Ledger ledger;
   private final Place key;
   private final String node;
   private final HostAddress machine;
   private final boolean hasJob;
-  private final boolean isRepeatable;
+  private final Repeat repeat;
   private final Runnable check;
   private final Consumer<Optional<String>> intend;
   private volatile Optional<String> job;
   private volatile boolean hasBegun;
+  private boolean wasRepeated;
   private Optional<HostFailure> unreached = Optional.empty();
 
   /**
    * @param check runs before each job's intent, and throws if the change must not be sent now
    * @param intend writes the intent of the change with its job down, before the change is made
    */
-  Attempt(Ledger ledger, Place key, String node, HostAddress machine, boolean hasJob, boolean isRepeatable,
+  Attempt(Ledger ledger, Place key, String node, HostAddress machine, boolean hasJob, Repeat repeat,
       Runnable check, Consumer<Optional<String>> intend) {
     this.ledger = ledger;
     this.key = key;
     this.node = node;
     this.machine = machine;
     this.hasJob = hasJob;
-    this.isRepeatable = isRepeatable;
+    this.repeat = repeat;
     this.check = check;
     this.intend = intend;
     this.job = begin(check);
@@ -42,7 +48,22 @@ final class Attempt {
 
   /** Whether a resume runs it again without asking, if its result is lost. */
   boolean isRepeatable() {
-    return isRepeatable;
+    return repeat != Repeat.NEVER;
+  }
+
+  /** Only once, since the change itself may cause the reboot. */
+  boolean mayRepeatAfterReboot() {
+    return repeat == Repeat.ALSO_AFTER_REBOOT && !wasRepeated;
+  }
+
+  /** The job that repeats the change. The earlier one may have done part of its work, whatever becomes of this one. */
+  String afterReboot() {
+    var ended = job.orElseThrow();
+    wasRepeated = true;
+    job = begin(check);
+    hasBegun = false;
+    ledger.jobs().forgetAtEnd(machine, ended);
+    return job.orElseThrow();
   }
 
   private Optional<String> begin(Runnable beforeIntent) {

@@ -209,7 +209,7 @@ public final class CommandEffect extends Effect<Failure> {
 
   private static String remedy(HostFailure failure, Dispatch dispatch) {
     return failure instanceof HostFailure.EndUnknown && dispatch.attempt().filter(Attempt::isRepeatable).isPresent()
-        ? "The command is safe to repeat: a retry or `upg resume` runs it again."
+        ? "The command is safe to repeat once its processes are gone: a retry or `upg resume` runs it again."
         : failure.remedy();
   }
 

@@ -88,10 +88,10 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
       site.checkLast(effect, at);
     };
     var accept = effect.accept().stream().map(String::valueOf).toList();
-    boolean reruns = onResume == OnResume.RERUN;
-    var attempt = new Attempt(run.ledger(), key, node.name(), run.hosts().address(node), isCommand, reruns, check,
+    var meaning = site.meaning(at, effect::programs);
+    var repeat = repeat(onResume, meaning);
+    var attempt = new Attempt(run.ledger(), key, node.name(), run.hosts().address(node), isCommand, repeat, check,
         job -> {
-          var meaning = site.meaning(at, effect::programs);
           if (meaning.kind() != ChangeMeaning.Kind.FINALIZES && site.finalizes()) {
             run.ledger().notes().once(new Moment.Finalizing(run.clock().now()), run.ledger());
           }
@@ -114,6 +114,14 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
               .help("It ran with the values of its first attempt. If they are out of date, run `upg resume --rerun`."))
           : failure;
     }
+  }
+
+  /** A reboot may have started the server again, and the checks that allowed taking it down are old by then. */
+  private static Attempt.Repeat repeat(OnResume onResume, ChangeMeaning meaning) {
+    if (onResume != OnResume.RERUN) {
+      return Attempt.Repeat.NEVER;
+    }
+    return meaning.takesDown() ? Attempt.Repeat.ON_RESUME : Attempt.Repeat.ALSO_AFTER_REBOOT;
   }
 
   private void requirePresent(Value.NodeRef node, Span at) {

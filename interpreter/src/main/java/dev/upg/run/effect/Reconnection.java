@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -60,16 +61,37 @@ public record Reconnection(RunServices run, String node, Consumer<Duration> slee
       return host.execute(command, unrepeated);
     } catch (HostFailure.ConnectionLost lost) {
       say("Connection lost; the command continues on the node. Waiting for its result");
-      return overAnother(lost, start, command.timeout(), () -> {
-        unrepeated.beginsAnew();
-        return switch (host.attach(attempt.job().orElseThrow(), command.timeout(), command.sudo(), unrepeated)) {
-          case JobAnswer.Finished(var result) -> result;
-          case JobAnswer.NeverStarted never when attempt.hasBegun() -> throw new HostFailure.EndUnknown(node,
-              lost(attempt.job().orElseThrow()));
-          case JobAnswer.NeverStarted never -> host.execute(command.asJob(attempt.again()), unrepeated);
-          case JobAnswer.Unknown(var known) -> throw new HostFailure.EndUnknown(node, known);
-        };
-      });
+      var result = overAnother(lost, start, command.timeout(), () -> recover(host, command, attempt, unrepeated));
+      if (result.isPresent()) {
+        return result.get();
+      }
+    }
+    say("The machine rebooted during the command, which is safe to repeat. Running it again");
+    return execute(host, command.asJob(attempt.afterReboot()), attempt, listener);
+  }
+
+  /** The result of a job whose connection broke; empty if a reboot has ended it, and it is to be repeated. */
+  private Optional<CommandResult> recover(Host host, Command command, Attempt attempt, Unrepeated output)
+      throws HostFailure, InterruptedException {
+    var job = attempt.job().orElseThrow();
+    output.beginsAnew();
+    BooleanSupplier repeats = () -> output.hasRebooted() && attempt.mayRepeatAfterReboot();
+    try {
+      var result = switch (host.attach(job, command.timeout(), command.sudo(), output)) {
+        case JobAnswer.Finished(var finished) -> finished;
+        case JobAnswer.NeverStarted never when attempt.hasBegun() -> throw new HostFailure.EndUnknown(node, lost(job));
+        case JobAnswer.NeverStarted never -> {
+          output.forgetBoot();
+          yield host.execute(command.asJob(attempt.again()), output);
+        }
+        case JobAnswer.Unknown(var known) -> throw new HostFailure.EndUnknown(node, known);
+      };
+      return mayBeShutdown(result) && repeats.getAsBoolean() ? Optional.empty() : Optional.of(result);
+    } catch (HostFailure failure) {
+      if ((failure instanceof HostFailure.EndUnknown || mayBeShutdown(failure)) && repeats.getAsBoolean()) {
+        return Optional.empty();
+      }
+      throw failure;
     }
   }
 
@@ -187,12 +209,15 @@ public record Reconnection(RunServices run, String node, Consumer<Duration> slee
     run.reporter().report(now -> new RunEvent.Said(now, Optional.of(node), text));
   }
 
-  /** Tells each line once, although each connection tells all of the job's output. */
+  /** Tells each line once, although each connection tells all of the job's output. Notices a reboot between them. */
   private static final class Unrepeated implements OutputListener {
     private final OutputListener listener;
     /** Lines of each stream. */
     private final long[] told = new long[OutputListener.Stream.values().length];
     private final long[] heard = new long[told.length];
+    private String boot = "";
+    /** That of the connection which sent the job; empty until that is lost. */
+    private Optional<String> bootOfJob = Optional.empty();
 
     private Unrepeated(OutputListener listener) {
       this.listener = listener;
@@ -200,6 +225,21 @@ public record Reconnection(RunServices run, String node, Consumer<Duration> slee
 
     private synchronized void beginsAnew() {
       Arrays.fill(heard, 0);
+      bootOfJob = Optional.of(bootOfJob.orElse(boot));
+    }
+
+    /** Another job is sent. */
+    private synchronized void forgetBoot() {
+      bootOfJob = Optional.empty();
+    }
+
+    private synchronized boolean hasRebooted() {
+      return !boot.isEmpty() && bootOfJob.filter(first -> !first.isEmpty() && !first.equals(boot)).isPresent();
+    }
+
+    @Override
+    public synchronized void connected(String bootId) {
+      boot = bootId;
     }
 
     @Override

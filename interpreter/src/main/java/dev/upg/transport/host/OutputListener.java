@@ -11,6 +11,9 @@ public interface OutputListener {
   /** @param line without its end; a last line without newline counts as a line */
   void line(Stream stream, String line);
 
+  /** A job is about to be started or looked up on a machine with this boot ID, which is empty if it has none. */
+  default void connected(String bootId) {}
+
   /** The machine says that the command begins; before its first line, and again over each new connection to a job. */
   default void begun() {}
 

@@ -90,6 +90,7 @@ public final class CommandRunner {
   private CommandResult execute(Command command, Duration left, OutputListener listener)
       throws HostFailure, InterruptedException {
     if (command.job().isPresent()) {
+      listener.connected(profile().bootId());
       return new Jobs(supervisor, command.sudo()).execute(command, JobPath.of(command.job().get(), profile()), left,
           listener);
     }
@@ -105,6 +106,7 @@ public final class CommandRunner {
   /** As {@link dev.upg.transport.host.Host#attach}. */
   public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener listener)
       throws HostFailure, InterruptedException {
+    listener.connected(profile().bootId());
     return new Jobs(supervisor, sudo).attach(JobPath.of(job, profile()), timeout, listener);
   }
 

@@ -15,9 +15,10 @@ import java.util.regex.Pattern;
  * @param hasBuiltinPrintf whether {@code sh} can print a secret without putting it on a command line
  * @param home of the login; empty if it has none
  * @param machineId the content of {@code /etc/machine-id}; may be empty
+ * @param bootId changes with each boot; empty without Linux's {@code /proc}
  */
 public record ShellProfile(String shell, boolean failsPipelines, boolean loginShellQuotes, Group group,
-    boolean hasBuiltinPrintf, String home, String machineId) {
+    boolean hasBuiltinPrintf, String home, String machineId, String bootId) {
   /** {@code GIVEN}: whoever starts the login shell does it (OpenSSH); {@code NONE}: only the process tree tells what belongs together. */
   public enum Group {
     GIVEN, BY_SETSID, NONE
@@ -26,7 +27,8 @@ public record ShellProfile(String shell, boolean failsPipelines, boolean loginSh
   private static final String ANSWER = "\u0001upg-shell ";
 
   private static final Pattern MACHINE = Pattern.compile("\u0001upg-machine (\\p{XDigit}{32})\n");
-  static final ShellProfile PLAIN = new ShellProfile("sh", false, false, Group.NONE, false, "", "");
+  private static final Pattern BOOT = Pattern.compile("\u0001upg-boot ([\\p{XDigit}-]{36})\n");
+  static final ShellProfile PLAIN = new ShellProfile("sh", false, false, Group.NONE, false, "", "", "");
 
   /** The line that starts a shell which then waits for a first line on stdin. */
   String waitingCommandLine() {
@@ -72,7 +74,10 @@ public record ShellProfile(String shell, boolean failsPipelines, boolean loginSh
     boolean failsPipelines = !parts[0].isEmpty();
     return Optional.of(
         new ShellProfile(failsPipelines ? parts[0] : "sh", failsPipelines, parts[1].equals("yes"), group,
-            parts[3].equals("builtin"), parts[4],
-            MACHINE.matcher(answer).results().map(id -> id.group(1)).findFirst().orElse("")));
+            parts[3].equals("builtin"), parts[4], id(MACHINE, answer), id(BOOT, answer)));
+  }
+
+  private static String id(Pattern line, String answer) {
+    return line.matcher(answer).results().map(id -> id.group(1)).findFirst().orElse("");
   }
 }

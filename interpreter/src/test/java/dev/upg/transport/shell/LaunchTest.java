@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 final class LaunchTest {
   private static final Duration LONG = Duration.ofSeconds(30);
   private static final ShellProfile POSIX = new ShellProfile("bash --posix", true, true, ShellProfile.Group.GIVEN,
-      true, "/home/ops", "");
+      true, "/home/ops", "", "");
   private static final ShellProfile FISH = new ShellProfile("sh", true, false, ShellProfile.Group.BY_SETSID, true, "",
-      "");
-  private static final ShellProfile DASH = new ShellProfile("sh", false, true, ShellProfile.Group.GIVEN, true, "", "");
+      "", "");
+  private static final ShellProfile DASH = new ShellProfile("sh", false, true, ShellProfile.Group.GIVEN, true, "", "", "");
 
   @Test
   void sendsTheCommandByStdinWhenTheLoginShellIsAnother() throws Exception {
@@ -95,7 +95,7 @@ final class LaunchTest {
   void readsWhatTheMachineSaysOfItsShell() {
     var profile = ShellProfile.of("motd\n\u0001upg-shell bash --posix/yes/given/builtin//home/ops\n").orElseThrow();
     assertEquals(POSIX, profile);
-    assertEquals(new ShellProfile("sh", false, false, ShellProfile.Group.NONE, false, "", ""),
+    assertEquals(new ShellProfile("sh", false, false, ShellProfile.Group.NONE, false, "", "", ""),
         ShellProfile.of("\u0001upg-shell /no/none/external/\n").orElseThrow());
     assertEquals("0f".repeat(16), ShellProfile
         .of("\n\u0001upg-machine " + "0f".repeat(16) + "\n\u0001upg-shell /no/none/external/\n").orElseThrow()
