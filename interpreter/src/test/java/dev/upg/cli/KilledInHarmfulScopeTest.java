@@ -114,7 +114,7 @@ final class KilledInHarmfulScopeTest extends CommandsInFolder {
     kill(RUN, 1);
     assertTrue(upg("show").out().startsWith(HARM));
     playbook("with {");
-    assertLeadsWith(HARM, "resume", Exit.REFUSED, "restored writes refused");
+    assertLeadsWith(HARM, "resume", Exit.REFUSED, "restored the state before `writes refused`");
     assertEquals("quiet fence move open", changes());
     assertTrue(upg("show").out().startsWith("Fence\n"));
     playbook(TURNS);

@@ -91,7 +91,7 @@ final class RollbackChainTest {
     var first = upgrade("2.0");
     upgrade("3.0");
     store.touch("kv-2/broken-2.0");
-    upg(3, session, "rollback --yes --to 1.0");
+    assertEnds(session.run("rollback", "--yes", "--to", "1.0"), 3, "kv-3: not rolled back");
     store.remove("kv-2/broken-2.0");
     assertEnds(session.run("resume", "--rerun"), 0, "Not on 1.0 yet: kv-1, kv-2, kv-3", "`upg rollback " + first + "`");
   }

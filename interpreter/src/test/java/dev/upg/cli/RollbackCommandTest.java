@@ -65,7 +65,7 @@ final class RollbackCommandTest {
     assertEquals("2.0 down(away) 1.0 on", store.state());
     assertEquals(Set.of(run), store.lockHolders());
 
-    assertEnds(session.run("rollback", run, "--yes"), 0, "restored leaders off kv-2",
+    assertEnds(session.run("rollback", run, "--yes"), 0, "restored the state before `leaders off kv-2`",
         "running now  kv-1, kv-2, kv-3: 1.0",
         "health check passes", "Succeeded");
     assertEquals("kv-1=2.0!.tgz kv-2=2.0!.tgz kv-2=1.0! kv-1=1.0!", store.changes());

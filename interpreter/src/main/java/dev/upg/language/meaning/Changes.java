@@ -80,7 +80,13 @@ public final class Changes {
   }
 
   private static boolean prepares(CheckedFunction function) {
-    return function.marks().has(Mark.Kind.PREPARES) || function.marks().step().equals(Optional.of(Mark.Step.BACKUP));
+    return function.marks().has(Mark.Kind.PREPARES) || function.marks().step().equals(Optional.of(Mark.Step.BACKUP))
+        || handsOver(function);
+  }
+
+  /** Such a function leaves nothing to roll back, but unlike an upload it disturbs the cluster. */
+  public static boolean handsOver(CheckedFunction function) {
+    return function.marks().step().equals(Optional.of(Mark.Step.HAND_OVER));
   }
 
   /** Whether a change in these calls is one of the cluster, not of the node that it is sent to. */

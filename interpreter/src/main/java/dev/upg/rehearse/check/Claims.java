@@ -6,6 +6,7 @@ import dev.upg.rehearse.Violation;
 import dev.upg.rehearse.plan.Baseline;
 import dev.upg.rehearse.plan.Trace;
 import dev.upg.run.event.ClusterStatus;
+import dev.upg.run.event.ClusterStatus.Detail;
 import dev.upg.run.event.ClusterStatus.State;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
@@ -69,7 +70,8 @@ public record Claims(Map<String, String> nodes, Baseline baseline, PracticeState
       // A scope is reported as a setting, and not as work on the node that runs its commands.
       return altered(servers(name)).or(() -> made.stream()
           .filter(change -> isFor(name, change) && !change.key().isOfScope())
-          .filter(change -> node.detail().isEmpty() || !change.meaning().onlyPrepares()).findFirst().map(Claims::ran));
+          .filter(change -> !node.detail().equals(Optional.of(Detail.PREPARED_ONLY))
+              || !change.meaning().onlyPrepares()).findFirst().map(Claims::ran));
     }
     if (node.state() == State.DONE
         && made.stream().noneMatch(change -> change.key().itemNames().anyMatch(name::equals))) {

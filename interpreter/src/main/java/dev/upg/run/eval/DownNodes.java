@@ -5,6 +5,7 @@ import dev.upg.language.library.LibrarySource;
 import dev.upg.language.meaning.Availability;
 import dev.upg.language.meaning.Availability.Proof;
 import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.language.meaning.Changes;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
@@ -249,8 +250,9 @@ public record DownNodes(Frame frame) {
     var own = turns.isEmpty()
         ? Stream.of(target.name()).filter(all()::contains).toList()
         : ownTurns().stream().map(Turn::node).toList();
+    boolean isHarmless = meaning.onlyPrepares() && frame.section().calls().stream().noneMatch(Changes::handsOver);
     boolean mayTakeOther = own.isEmpty()
-        ? meaning.takesDown() || (meaning.mayTakeDown() && !isSetting && !meaning.onlyPrepares())
+        ? meaning.takesDown() || (meaning.mayTakeDown() && !isSetting && !isHarmless)
         : meaning.takesDown() && !all().contains(target.name()) && frame.program().bound().isInLimit(target);
     var node = own.isEmpty() && !turns.isEmpty() ? turns.getFirst().node() : target.name();
     var outage = new SecondOutage(frame);

@@ -208,6 +208,10 @@ public final class NativeCall {
         .or(() -> frame.context().interpreter().unrecordedFirst(key).map(value -> new Notes.Note(value, false)));
   }
 
+  public boolean isNotedBeforeRetry(String key) {
+    return frame.ledger().notes().isBeforeRetry(frame.reporter().hideSecrets(key));
+  }
+
   /** Reads from a node. The journal keeps the value of the whole function, not this answer. */
   public Value look(NativeEffect effect) throws NativeFailure {
     return frame.context().effects().look(effect.madeOf(arguments), frame.unrecorded(), at);

@@ -49,8 +49,12 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
   public enum Detail {
     /** Of {@code MAY_BE_DOWN}: its server had no process when the run ended. */
     DOWN,
-    /** Of {@code NOT_TOUCHED}, {@code UNFINISHED} and {@code PENDING}: it only got an upload, or made a backup. */
-    PREPARED_ONLY
+    /** Of {@code NOT_TOUCHED}, {@code UNFINISHED} and {@code PENDING}: it only got an upload, made a backup, or handed over. */
+    PREPARED_ONLY,
+    /** Of {@code MAY_BE_DOWN}: its server was started and responded when the run ended, but no health check has passed. */
+    RESPONDING_BUT_NOT_VERIFIED,
+    /** Of {@code NOT_TOUCHED} in a rollback: it is as the undone run has left it. */
+    NOT_ROLLED_BACK
   }
 
   /**

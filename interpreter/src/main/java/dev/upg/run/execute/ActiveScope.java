@@ -36,13 +36,15 @@ import java.util.stream.Stream;
  * A scope with its arguments and saved values. The journal has all of it, so any process can leave it.
  *
  * @param shown its call as written
+ * @param defaultCaption stands in for a missing {@code enter as}; empty if the call can be shown instead
  * @param at where a failure in it is reported
  */
-record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside) {
+record ActiveScope(CheckedFunction function, String shown, String defaultCaption, Span at, Frame inside) {
   /** Evaluates the arguments of one of a {@code with}'s calls, and the values that it saves, unless those are recorded. */
   static ActiveScope called(Expression.Call call, int index, Frame with) {
-    var scope = new ActiveScope(with.module().resolution(call).function().orElseThrow(),
-        with.reporter().hideSecrets(Lines.oneLine(call.span().text())), call.span(),
+    var function = with.module().resolution(call).function().orElseThrow();
+    var scope = new ActiveScope(function, with.reporter().hideSecrets(Lines.oneLine(call.span().text())),
+        LibrarySource.contains(call.span()) ? "the settings of " + function.qualifiedName() : "", call.span(),
         Calls.insideScope(call, with).then(new Step.Scope(index)));
     if (!scope.recall()) {
       scope.inside.run(scope.declaration().before());
@@ -62,8 +64,8 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
             .filter(
                 function -> function.declaration() instanceof Declaration.Scope && name(function).equals(saved.type()))
             .findFirst()
-            .map(function -> new ActiveScope(function, entered.shown(), function.declaration().span(),
-                Calls.insideScope(function, saved.values(), frame))));
+            .map(function -> new ActiveScope(function, entered.shown(), entered.enterText(),
+                function.declaration().span(), Calls.insideScope(function, saved.values(), frame))));
     scope.map(EnterValues::new).ifPresent(EnterValues::recall);
     return scope.filter(ActiveScope::canLeave);
   }
@@ -86,7 +88,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
   }
 
   ActiveScope in(Context context) {
-    return new ActiveScope(function, shown, at, inside.in(context));
+    return new ActiveScope(function, shown, defaultCaption, at, inside.in(context));
   }
 
   /** Takes the recorded values, if the scope is in force and the journal has them all. */
@@ -150,9 +152,18 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
     return isDetail() && !caption().isEmpty() ? caption() : shown;
   }
 
-  /** What {@code enter as} says; empty without it. */
+  /** What {@code enter as} says; may be empty. */
   String caption() {
-    return Caption.text(declaration().enterText(), inside);
+    return declaration().enterText().isEmpty() ? defaultCaption : Caption.text(declaration().enterText(), inside);
+  }
+
+  /** What follows the word "restored"; may be empty. The text of {@code enter as} alone would say the opposite. */
+  private String restoredText() {
+    if (declaration().leaveText().isPresent()) {
+      return Caption.text(declaration().leaveText(), inside);
+    }
+    var set = Caption.text(declaration().enterText(), inside);
+    return set.isEmpty() ? caption() : "the state before `" + set + "`";
   }
 
   OpenScope open() {
@@ -200,7 +211,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
         inside.reporter().hideSecrets(failure)));
     inside.reporter()
         .report(now -> new RunEvent.ScopeLeft(now, inside.node(), shown, why.isEmpty() && gone.isEmpty(),
-            Caption.text(declaration().leaveText().or(declaration()::enterText), inside), completed && isDetail(),
+            restoredText(), completed && isDetail(),
             why.isPresent() && ledger.state().isUnsure(place())));
   }
 }

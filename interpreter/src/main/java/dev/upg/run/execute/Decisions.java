@@ -173,8 +173,12 @@ final class Decisions {
         }
         run.reporter().report(now -> new RunEvent.Asked(now, node, matter.failure(), decided.isEmpty()));
         if (decided.isEmpty()) {
-          return questions.waiting("what to do about: " + matter.failure().title(),
+          var answer = questions.waiting("what to do about: " + matter.failure().title(),
               () -> policy.get().orElseThrow().decide(matter));
+          if (answer.choice() == FailurePolicy.Choice.RETRY) {
+            ledger.notes().retried();
+          }
+          return answer;
         }
         if (decided.get().choice() == FailurePolicy.Choice.RETRY) {
           run.clock().sleepAtWork(RETRY_AFTER);

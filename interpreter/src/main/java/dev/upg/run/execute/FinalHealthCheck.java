@@ -78,6 +78,7 @@ final class FinalHealthCheck {
         && answers.ofCluster.stream().allMatch(answer -> answer.what == Kind.HEALTHY)) {
       recoveries.write(run);
     }
+    recoveries.writeResponding(run);
     if (!gates.isEmpty() || !answers.failing.isEmpty()) {
       record(answers.outweighing(health));
     }

@@ -41,6 +41,9 @@ final class Nodes {
     /** The final check has failed on it, or has even found no process. */
     boolean isFoundDown;
     boolean isKnownDown;
+    boolean isResponding;
+    /** The run is a rollback of it. */
+    boolean isToReturn;
     boolean isExcluded;
     boolean isGivenUp;
     Optional<String> version = Optional.empty();
@@ -79,7 +82,8 @@ final class Nodes {
   void apply(Entry entry, int index) {
     switch (entry) {
       case Entry.Opened run -> Entry.Opened.under("group ", run.identity()).keySet()
-          .forEach(group -> RemainingNodes.inLimit(run, group).forEach(this::work));
+          .forEach(group -> RemainingNodes.inLimit(run, group)
+              .forEach(name -> work(name).isToReturn = run.facts().containsKey(WayBack.ROLLS_BACK)));
       case Entry.Planned loop -> loop.nodes().forEach(name -> inLoop(name).isExcluded = false);
       case Entry.Node turn -> turn(inLoop(turn.node()), turn);
       case Entry.GivenUp node -> inLoop(node.node()).isGivenUp = true;
@@ -87,12 +91,14 @@ final class Nodes {
         // An abort starts nothing, but somebody else may have.
         node.isFoundDown &= !process.how().equals("resume");
         node.isKnownDown = false;
+        node.isResponding = false;
       });
       case Entry.Ended end -> hasSucceeded = end.outcome().equals("succeeded");
       case Moment.FoundDown found -> {
         work(found.node()).isFoundDown = true;
         work(found.node()).isKnownDown |= found.isCertain();
       }
+      case Moment.FoundResponding found -> work(found.node()).isResponding = true;
       case Moment.AllUp up -> all.values().forEach(node -> node.isFoundDown = false);
       case Entry.VersionSeen seen -> {
         var node = work(seen.node());
@@ -204,6 +210,10 @@ final class Nodes {
       detail = Optional.of(Detail.PREPARED_ONLY);
     } else if (state == State.MAY_BE_DOWN && node.isKnownDown) {
       detail = Optional.of(Detail.DOWN);
+    } else if (state == State.MAY_BE_DOWN && node.isResponding && !node.isFoundDown) {
+      detail = Optional.of(Detail.RESPONDING_BUT_NOT_VERIFIED);
+    } else if (state == State.NOT_TOUCHED && node.isToReturn && !node.isExcluded) {
+      detail = Optional.of(Detail.NOT_ROLLED_BACK);
     }
     boolean isVersionOutdated = node.changes.stream().anyMatch(
         change -> change.wasSent() && change.index > node.versionIndex && !change.intent.meaning().onlyPrepares());

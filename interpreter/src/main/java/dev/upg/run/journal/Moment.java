@@ -43,6 +43,9 @@ public sealed interface Moment extends Entry.Unplaced {
   /** At the end, a node failed its own check. That is certain to mean down only if its server has no process. */
   record FoundDown(Instant at, String node, boolean isCertain) implements Moment {}
 
+  /** At the end, a node's started server reported its version. That doesn't show it to be healthy. */
+  record FoundResponding(Instant at, String node) implements Moment {}
+
   /** At the end, the cluster was healthy and every server responded. */
   record AllUp(Instant at) implements Moment {}
 

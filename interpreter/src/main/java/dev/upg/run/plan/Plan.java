@@ -41,7 +41,7 @@ public record Plan(List<PlanItem> items) {
           return "nodes" + entry.substring(block.title().length());
         }
         if (block.kind() == PlanItem.Block.Kind.SCOPE && entry.equals("with " + block.title())) {
-          return "with " + block.facts().getOrDefault(PlanItem.Block.TEXT, block.title());
+          return "with " + block.facts().getOrDefault(PlanItem.Block.TEXT, "a temporary setting");
         }
       }
     }

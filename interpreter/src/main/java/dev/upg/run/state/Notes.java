@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /** What the library or a rollback remembers of a server beyond one call, such as its process. It outlasts a resume. Thread-safe. */
 public final class Notes {
-
   private final Map<String, Note> notes = new ConcurrentHashMap<>();
+  private final Set<String> beforeRetry = ConcurrentHashMap.newKeySet();
   private final Set<Subject> recorded = ConcurrentHashMap.newKeySet();
   private final Map<String, Moment.Recovery> recoveries = new ConcurrentHashMap<>();
   private final Set<String> failingNodes = new CopyOnWriteArraySet<>();
@@ -85,6 +85,7 @@ public final class Notes {
   public void put(String key, String value, Ledger ledger) {
     if (!get(key).map(Note::value).equals(Optional.of(value))) {
       notes.put(key, new Note(value, false));
+      beforeRetry.remove(key);
       ledger.write(now -> new Moment.Noted(now, key, value));
     }
   }
@@ -94,6 +95,15 @@ public final class Notes {
     var first = get(key).map(Note::value).orElse(value);
     put(key, first, ledger);
     return first;
+  }
+
+  /** The operator has chosen to retry, and may have worked on the nodes before that. */
+  public void retried() {
+    beforeRetry.addAll(notes.keySet());
+  }
+
+  public boolean isBeforeRetry(String key) {
+    return beforeRetry.contains(key) || leader.filter(others -> others.isBeforeRetry(key)).isPresent();
   }
 
   public Optional<Note> get(String key) {

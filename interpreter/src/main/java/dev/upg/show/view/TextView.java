@@ -282,8 +282,12 @@ public final class TextView implements EventListener {
       // Scripts that read the plain log rely on its prefix.
       parts.add((screen.live() ? "pending: " : "to do: ") + Names.of(Roles.labels(e.nodes(), e.role())));
     }
-    if (!e.skipped().isEmpty()) {
-      parts.add("skipped: " + Names.of(Roles.labels(e.skipped(), e.role())));
+    if (!e.upToDate().isEmpty()) {
+      parts.add("up to date: " + Names.of(Roles.labels(e.upToDate(), e.role())));
+    }
+    var skipped = e.skipped().stream().filter(node -> !e.upToDate().contains(node)).toList();
+    if (!skipped.isEmpty()) {
+      parts.add("skipped: " + Names.of(Roles.labels(skipped, e.role())));
     }
     if (!parts.isEmpty() && !e.auxiliary()) {
       lines.blank();

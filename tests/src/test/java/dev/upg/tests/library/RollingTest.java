@@ -87,7 +87,8 @@ class RollingTest extends ToyServers {
   @Test
   void noServerStopsWhileAnotherIsDown() throws IOException {
     var result = upgrade(INSTALL + "; rm -f ../c/running", "--set", "heal_timeout=3s");
-    assertEnds(result, FAILED, "health check FAILS: toy.problems(…): c is silent");
+    assertEnds(result, FAILED, "health check FAILS: toy.problems(…): c is silent",
+        "b: was 1.0, responding but not verified");
     assertEquals("( stop-b start-b )", events());
   }
 
@@ -137,7 +138,26 @@ class RollingTest extends ToyServers {
   @Test
   void aRefusedHandOverLeavesTheLeaderUp() throws IOException {
     editModule("rm -f ../leader", "./refuse");
-    assertEnds(upgrade(INSTALL, "--limit", "a"), FAILED, "a: was 1.0, unfinished", "health check passes");
+    assertEnds(upgrade(INSTALL, "--limit", "a,b"), FAILED, "a: 1.0, prepared only", "health check passes",
+        "returns b to 1.0");
+  }
+
+  @Test
+  void aRetryAcceptsARestartedServerThatStaysUp() throws IOException {
+    Files.writeString(folder.resolve("c/bounce"),
+        "cd ../b; rm running; while [ -e /proc/$(cat pid)/exe ]; do sleep 0.05; done; sh start\n");
+    session = session.answering("retry");
+    assertEnds(upgrade(INSTALL + "; [ ! -e bounce ] || sh bounce", "--approve", "finalize"), 0,
+        "may be in a crash loop", "has now been up for 30s");
+  }
+
+  @Test
+  void aScopeWithoutTextsIsNotShownAsTheLibrarysCall() throws IOException {
+    editModule("leave { _log(node, \")\") }", "leave { remote node timeout 1m \"false\" }");
+    for (var result : List.of(upgrade(INSTALL), session.run("show"), session.run("abort"))) {
+      assertTrue(result.seen().contains("the settings of toy.around_stop"), result.seen());
+      assertFalse(result.seen().contains("around_stop("), result.seen());
+    }
   }
 
   @Test
