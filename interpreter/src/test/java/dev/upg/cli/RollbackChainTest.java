@@ -10,28 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.upg.Gate;
 import dev.upg.run.store.postgres.PostgresServer;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Rollbacks through several runs. */
 @Gate
-final class RollbackChainTest {
-  private static final String OLD = "1.0 1.0 1.0 on";
-
-  @TempDir
-  Path root;
-  private UpgradedStore store;
-  private Session session;
-
-  @BeforeEach
-  void startServers() throws IOException {
-    store = new UpgradedStore(root).start("1.0", "1.0", "1.0");
-    session = store.checkout(root, "");
-  }
-
+final class RollbackChainTest extends WithUpgradedStore {
   private String upgrade(String options) {
     return runName(upg(0, session, UPGRADE.replace("2.0", options)));
   }

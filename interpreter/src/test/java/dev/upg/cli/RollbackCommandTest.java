@@ -11,13 +11,10 @@ import dev.upg.Gate;
 import dev.upg.run.store.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,20 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Gate
 @Timeout(300)
 @Execution(ExecutionMode.CONCURRENT)
-final class RollbackCommandTest {
-  private static final String OLD = "1.0 1.0 1.0 on";
-
-  @TempDir
-  private Path root;
-  private UpgradedStore store;
-  private Session session;
-
-  @BeforeEach
-  void startServers() throws IOException {
-    store = new UpgradedStore(root).start("1.0", "1.0", "1.0");
-    session = store.checkout(root, "");
-  }
-
+final class RollbackCommandTest extends WithUpgradedStore {
   /** Returns the run's name. */
   private String failAt(String node, String options) throws IOException {
     store.touch(node + "/broken-2.0");
@@ -102,6 +86,15 @@ final class RollbackCommandTest {
     Files.writeString(root.resolve("count"), "echo probe >> ../probes");
     upg(0, session, command);
     assertEquals(probes, Files.readAllLines(root.resolve("probes")).size());
+  }
+
+  @Test
+  void aRefusalNeverAdvisesResumingTheUpgrade() throws IOException {
+    var run = failAt("kv-1", "");
+    var playbook = root.resolve("rollback.upg");
+    Files.writeString(playbook, Files.readString(playbook).replace("kv.roll(",
+        "require servers.is_empty() else \"Start it, then run `upg resume`\"\nkv.roll("));
+    assertEnds(session.run("rollback", "--yes"), 2, "Start it, then run `upg rollback " + run + " --yes`");
   }
 
   @Test

@@ -22,7 +22,7 @@ import java.util.Optional;
 public record LockSearch(Environment environment, List<Path> inventories, RunOptions.Access access) {
   /** Always refuses, since the run's journal isn't here. */
   public int report(RunStore store, Environment.Colour colour) throws IOException {
-    var prompt = new PassphrasePrompt(Environment.hiddenLines(), environment::ask, () -> {});
+    var prompt = new PassphrasePrompt(Environment.hiddenLines(), environment::ask, environment.activity()::inputEnded);
     var use = new InventoryUse(Optional.of(environment.directory()),
         VaultOptions.keys(access.vaultIds(), environment, prompt),
         AnsibleOption.config(access.readsAnsibleConfig(), environment), InventoryUse.Purpose.RUN);

@@ -7,6 +7,7 @@ import dev.upg.language.command.CommandTable;
 import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.CommandText;
 import dev.upg.language.command.Invocation;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.meaning.ChangeMeaning.Kind;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;
@@ -66,7 +67,7 @@ public final class Changes {
    */
   public ChangeMeaning of(List<CheckedFunction> calls, Span at, Supplier<List<Invocation>> programs) {
     var around = around(calls).toList();
-    boolean isInLibrary = Transitions.isInLibrary(at);
+    boolean isInLibrary = LibrarySource.contains(at);
     var script = isInLibrary ? List.<Invocation>of() : programs.get();
     var transition = transitions.of(around, at, script);
     boolean onlyPrepares = !transition.beginsOutage() && around.stream().anyMatch(Changes::prepares);

@@ -4,6 +4,7 @@ import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.Mark;
 import dev.upg.language.command.CommandTable;
 import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.meaning.Availability.Proof;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
@@ -48,13 +49,13 @@ public final class Proofs {
     if (!isGate(function) || function.marks().covered().equals(Optional.of(List.of()))) {
       return Proof.NONE;
     }
-    return Transitions.isInLibrary(function.declaration().span()) ? Proof.LIBRARY_GATE : Proof.GATE;
+    return LibrarySource.contains(function.declaration().span()) ? Proof.LIBRARY_GATE : Proof.GATE;
   }
 
   /** What the parts of a condition show that call no gate. {@code wanted} is the value with which it has passed. */
   public static Proof withoutGates(Statement check, Term condition, boolean wanted) {
     var meaning = Checks.meaning(condition, wanted);
-    if (Transitions.isInLibrary(check.span())) {
+    if (LibrarySource.contains(check.span())) {
       return meaning.suggestsUp() ? Proof.RESPONSE : Proof.NONE;
     }
     if (meaning == CheckMeaning.STOPPED) {

@@ -6,7 +6,7 @@ import dev.upg.language.check.Mark;
 import dev.upg.language.command.CommandTable;
 import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.Invocation;
-import dev.upg.language.library.Library;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.meaning.Availability.Transition;
 import dev.upg.language.meaning.ChangeMeaning.Kind;
 import dev.upg.language.source.Span;
@@ -36,13 +36,13 @@ public final class Transitions {
    * @param programs what it runs; empty in the library, where only marks count
    */
   Transition of(List<CheckedFunction> around, Span at, List<Invocation> programs) {
-    var unmarked = isInLibrary(at) ? Transition.NONE : of(programs);
+    var unmarked = LibrarySource.contains(at) ? Transition.NONE : of(programs);
     var marked = around.reversed().stream().filter(function -> disrupts(function) || starts(function)).findFirst();
     if (marked.isEmpty()) {
       return unmarked;
     }
     var function = marked.get();
-    if (isInLibrary(function.declaration().span())) {
+    if (LibrarySource.contains(function.declaration().span())) {
       return starts(function) ? Transition.RESTARTS : Transition.STOPS;
     }
     if (unmarked.isStart()) {
@@ -109,7 +109,7 @@ public final class Transitions {
   /** Whether another change follows this one in a block of the user's function. */
   private static boolean hasChangeAfter(CheckedFunction function, Span change) {
     var code = Term.of(function.declaration(), function.module());
-    return !isInLibrary(code.node().span()) && Children.all(code.node(), Block.class).stream()
+    return !LibrarySource.contains(code.node().span()) && Children.all(code.node(), Block.class).stream()
         .map(block -> changes(block, code))
         .anyMatch(all -> all.stream().anyMatch(one -> leadsTo(one, change)) && !leadsTo(all.getLast(), change));
   }
@@ -140,7 +140,7 @@ public final class Transitions {
   }
 
   private static boolean hasCommand(Term code, Predicate<Kind> isWanted) {
-    return !isInLibrary(code.node().span()) && Children.all(code.node(), Expression.RemoteCommand.class).stream()
+    return !LibrarySource.contains(code.node().span()) && Children.all(code.node(), Expression.RemoteCommand.class).stream()
         .filter(Expression.RemoteCommand::changes).map(Changes::of).anyMatch(isWanted);
   }
 
@@ -150,9 +150,5 @@ public final class Transitions {
 
   private static boolean starts(CheckedFunction function) {
     return function.marks().has(Mark.Kind.STARTS);
-  }
-
-  static boolean isInLibrary(Span code) {
-    return code.file().name().startsWith(Library.PREFIX);
   }
 }

@@ -34,11 +34,6 @@ import java.util.stream.Stream;
  */
 record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isReal, boolean clusterLost,
     Optional<String> waitingFor, List<Option> options, List<String> tolerated, Optional<RollbackRefusal> refusal) {
-  /** The advice with commands that apply to this run. */
-  String completed(String advice) {
-    return refusal.isPresent() ? refusal.get().reword(advice) : recording.naming(advice);
-  }
-
   ClusterStatus status(Code code) {
     if (refusal.isPresent()) {
       return refusal.get().status(ledger.state().status(false), options);

@@ -1,11 +1,13 @@
 package dev.upg.run.execute;
 
+import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
 import dev.upg.run.event.ClusterStatus.Option;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 
 /**
@@ -24,8 +26,15 @@ public record RollbackRefusal(String again, List<ClusterStatus.Node> down) {
     return List.of(new Note("next", "Fix the cause, then run `" + again + "`."));
   }
 
-  /** Advice is worded for a run that can be resumed. */
-  String reword(String advice) {
+  /** Advice is worded for a run that can be resumed, also in a playbook's own message. */
+  Diagnostic reword(Diagnostic failure) {
+    var notes = failure.notes().stream()
+        .map(note -> Set.of("help", "more").contains(note.name()) ? new Note(note.name(), reword(note.text())) : note);
+    return new Diagnostic(failure.severity(), failure.code(), reword(failure.title()), failure.at(), failure.related(),
+        notes.toList());
+  }
+
+  private String reword(String advice) {
     return advice.replaceAll("`upg resume(?=`| --)", Matcher.quoteReplacement("`" + again));
   }
 }

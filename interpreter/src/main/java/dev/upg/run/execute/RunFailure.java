@@ -93,7 +93,7 @@ final class RunFailure {
     if (!mayBeRefused() || waitingFor.isPresent() || diagnostic.code() == Code.INTERRUPTED) {
       refusal = Optional.empty();
     }
-    failure = Optional.of(forReport(diagnostic));
+    failure = refusal.map(rollback -> rollback.reword(diagnostic)).or(() -> Optional.of(forReport(diagnostic)));
     var facts = finalReport().facts(diagnostic.code());
     var told = failure.get().withNotes(facts);
     reporter.report(now -> new RunEvent.Failed(now, Optional.empty(), told, facts, waitingFor.isPresent()));
@@ -104,7 +104,7 @@ final class RunFailure {
     return new Diagnostic(diagnostic.severity(), diagnostic.code(), diagnostic.title(), diagnostic.at(),
         diagnostic.related(),
         diagnostic.notes().stream().filter(note -> !note.name().equals(Scopes.NOT_PUT_BACK))
-            .map(note -> note.name().equals("help") ? new Note(note.name(), finalReport().completed(note.text())) : note)
+            .map(note -> note.name().equals("help") ? new Note(note.name(), recording.naming(note.text())) : note)
             .toList());
   }
 

@@ -1,6 +1,6 @@
 package dev.upg.run.history;
 
-import dev.upg.language.library.Library;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.meaning.Availability;
 import dev.upg.language.meaning.Availability.Proof;
 import dev.upg.language.meaning.Availability.Transition;
@@ -156,7 +156,7 @@ final class Outages {
           .forEach(node -> {
             end(node, server -> isEndedInOlderJournal(server, place));
             of(node).flatMap(Server::sent).map(Step::change)
-                .filter(change -> !place.isBefore(change.key) && !change.intent.where().startsWith(Library.PREFIX))
+                .filter(change -> !place.isBefore(change.key) && !LibrarySource.contains(change.intent.where()))
                 .forEach(change -> change.isPresumedOver = true);
           });
     }

@@ -63,7 +63,6 @@ public record OlderMoment(Instant at, String what, String text) {
       case "stopping" -> new Moment.Stopping(at, text);
       case "up" -> new Moment.Up(at, text, Optional.empty());
       case "all-up" -> new Moment.AllUp(at);
-      case "last-check" -> new Moment.LastCheck(at, text.lines().toList());
       case "excluded" -> new Moment.Excluded(at, text.lines().toList());
       case "healthy" -> new Moment.Health(at, Moment.Health.Kind.HEALTHY, text);
       case "unhealthy" -> new Moment.Health(at, Moment.Health.Kind.UNHEALTHY, text);
