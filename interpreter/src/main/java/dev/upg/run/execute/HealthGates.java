@@ -75,7 +75,9 @@ final class HealthGates {
     }
     if (function.marks().has(Mark.Kind.DUE)) {
       var isDue = body.get();
-      new HealthCheck.Gate(function, arguments, call, frame).singledOut().forEach(
+      // Beside its node, it may get a record that happens to hold just one other.
+      var nodes = arguments.stream().filter(Value.NodeRef.class::isInstance).toList();
+      new HealthCheck.Gate(function, nodes.isEmpty() ? arguments : nodes, call, frame).singledOut().forEach(
           node -> run.ledger().verdicts().due(frame.place(), node, !isDue.equals(Value.bool(false))));
       return isDue;
     }

@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent.Outcome;
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -51,7 +54,24 @@ class DolphindbJobsTest {
       assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
       assertEquals("new", Files.readString(upgrade.home("host-1").resolve("dolphindb/server/b.pem")));
       upgrade.aliasesOn("host-1").forEach(alias -> assertEquals(2, upgrade.now().node(alias).starts()));
-      assertFails(upgrade.rollBack("2.00.7.3"), "host-3: has no backup");
+      assertFails(upgrade.rollBack("2.00.7.3", ""), "host-3: has no backup");
+    }
+  }
+
+  @Test
+  void aRollbackUploadsItsArchiveOnlyInTheTurnOfAHost(@TempDir Path folder) throws IOException {
+    try (var upgrade = new DolphindbUpgrade("never-starts=node43")) {
+      var archive = Files.copy(upgrade.archive(), folder.resolve("DolphinDB_Linux64_V2.00.7.4.zip"));
+      try (var zip = FileSystems.newFileSystem(archive)) {
+        for (var file : List.of("server/dolphindb", "server/libDolphinDB.so")) {
+          Files.write(zip.getPath(file), Files.readAllBytes(upgrade.home("host-1").resolve("dolphindb/" + file)));
+        }
+      }
+      assertFails(upgrade.run("upgrade.upg", Map.of("start_timeout", "1m"), "host-1"), "node43");
+      var run = upgrade.rollBack("2.00.7.4", archive.toString());
+      assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
+      assertTrue(
+          Files.notExists(upgrade.home("host-2").resolve("dolphindb/server/clusterDemo/" + archive.getFileName())));
     }
   }
 

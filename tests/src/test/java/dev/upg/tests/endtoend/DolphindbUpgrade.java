@@ -60,9 +60,9 @@ final class DolphindbUpgrade implements AutoCloseable {
     return Upgrade.run(cluster, clock, PLAYBOOKS.resolve(playbook), settings, stopAt, limit);
   }
 
-  /** Runs rollback.upg from the backups, and confirms its question. */
-  Upgrade.Result rollBack(String version) throws IOException {
-    return Upgrade.run(cluster, clock, PLAYBOOKS.resolve("rollback.upg"), Map.of("version", version, "archive", ""),
+  /** Runs rollback.upg, from the backups if the archive is empty, and confirms its question. */
+  Upgrade.Result rollBack(String version, String archive) throws IOException {
+    return Upgrade.run(cluster, clock, PLAYBOOKS.resolve("rollback.upg"), Map.of("version", version, "archive", archive),
         event -> false, question -> true);
   }
 

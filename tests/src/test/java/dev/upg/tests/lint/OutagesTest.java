@@ -35,7 +35,7 @@ final class OutagesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"restart, ''", "stop, no-gate"})
+  @CsvSource({"restart, ''", "stop, 'no-gate, step-out-of-order'"})
   void aMonitorThatIsAskedAboutTheNodeCountsOnlyAfterAStart(String verb, String expected) {
     var playbook = Programs.compile("""
         playbook "Monitored"
