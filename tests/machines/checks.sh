@@ -28,11 +28,11 @@ processes() {
   for node; do on "$node" cut -d ' ' -f 1,22 "/proc/$(server_pid "$node")/stat"; done
 }
 
-# runs_replaced_files NODE [PORT]
+# runs_replaced_files NODE [PORT]: under a unit's ExecPaths, a replaced program has no name left.
 runs_replaced_files() {
   local pid
   pid=$(server_pid "$@") || fail "no server is listening on $*"
-  on "$1" sh -c "cat /proc/$pid/maps; ls -l /proc/$pid/fd" | grep -E ' /usr/.* \(deleted\)$' > /dev/null
+  on "$1" sh -c "cat /proc/$pid/maps; ls -l /proc/$pid/fd" | grep -E ' /(usr/.*)? \(deleted\)$' > /dev/null
 }
 
 # is_upgraded NODE PACKAGE [PORT]: the package is the newest, and the server runs its files.

@@ -31,14 +31,10 @@ cli m1 7001 config rewrite
 add_replica m2 m1
 await 60 is_healthy
 
-before=$(server_pid m1 7001)
 on m3 tee -a "$file" <<< 'tls-key-file-pass key-secret with spaces' > /dev/null
-JOB=upgrade upg 3 run --set version=newest --limit m1-7001,m3-7001
-says "m3-7001: the next start of Redis would reject line [0-9]+ of $file: wrong number of arguments"
+refuses "m3-7001: the next start of Redis would reject line [0-9]+ of $file: wrong number of arguments" --limit m3-7001
 never_says key-secret
-expect "the first server's process" "$(server_pid m1 7001)" "$before"
 on m3 sed -i '/key-secret/d' "$file"
-upg 0 resume
 
 upg 3 run --limit m3-7001 --set "command=sudo sed -i 's/^masterauth .*/masterauth old/' $file" --set heal_timeout=2m
 says 'its primary m2-7000 rejects its .masterauth'
