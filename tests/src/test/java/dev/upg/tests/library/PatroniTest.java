@@ -76,8 +76,8 @@ class PatroniTest {
       pg-3    | running      | starting  | pg-3: starting
       pg-3    | 150017       | 140017    | pg-3: runs 14.17, and 15.18 is another major version. Use pg_upgrade or logical replication
       pg-3    | (?<=replayed_location": )67 | 65 | pg-3 lags by 2000000 bytes, and `max_lag` is 1MiB: wait, or raise it
-      cluster | sync_standby | replica   | no replica can be promoted. Check the `nofailover` tags and the synchronous standbys
-      cluster | "lag": 0     | "tags": {"nofailover": true} | no replica can be promoted. Check the `nofailover` tags and the synchronous standbys
+      cluster | sync_standby | replica   | no replica can be promoted: pg-2 is not a synchronous standby; pg-3 is not a synchronous standby. Wait until `patronictl list` shows a synchronous standby
+      cluster | "lag": 0     | "tags": {"nofailover": true} | no replica can be promoted: pg-2 has the tag `nofailover`; pg-3 is not a synchronous standby. Remove such a tag from one replica, and reload its Patroni
       pg-2    | "timeline"   | "watchdog_failed": true, $0 | pg-2: can't be promoted, because its required watchdog doesn't work. Let Patroni use the watchdog device, or change `watchdog.mode`
       """)
   void preflightReportsWhatBlocksTheUpgrade(String file, String pattern, String replacement, String expected)
@@ -123,8 +123,11 @@ class PatroniTest {
       config~true~false & sql-.*~""~"FIRST 2 (pg-1, pg-2, pg-3)" | `synchronous_standby_names` requires 2 and 1 would remain
       config~true~false & sql-.*~.*~ | pg-2: during its restart, every commit would wait
       cluster~"lag": 0~"tags": {"nofailover": false, "failover_priority": 0} |
-      cluster~"lag": 0~"tags": {"failover_priority": "0"} | no replica can be promoted
-      cluster~"lag": 0~"tags": {"nostream": true} | no replica can be promoted
+      cluster~"lag": 0~"tags": {"failover_priority": "0"} | no replica can be promoted: pg-2 has the tag `failover_priority: 0`
+      cluster~"lag": 0~"tags": {"nostream": true} | no replica can be promoted: pg-2 has the tag `nostream`
+      sql-pg-2~"fsync": "on"}~"huge_pages": "try"}, "edited": {"huge_pages": "/etc/a.conf"} | pg-2: its restart would also apply an edit of huge_pages in /etc/a.conf
+      sql-pg-2~"fsync": "on"}~"shared_buffers": "1"}, "edited": {"shared_buffers": "/etc/a.conf"} |
+      sql-pg-3~"slots"~"hba": ["line 4: invalid connection type"], $0 | pg-3: wouldn't start with its pg_hba.conf: line 4
       pg-1~"pg-3"(?<x>[^}]*)streaming~"other"${x}startup & pg-3~(?<=replayed_location": )67(?<x>[^}]*})~1${x}, "tags": {"nostream": true} |
       pg-1~"location": \\d+~"location": null | pg-1 doesn't report its WAL position
       pg-1~}]~}, {"application_name": "pg_basebackup", "state": "backup"}] | pg-1: a base backup is running
@@ -234,6 +237,34 @@ class PatroniTest {
       return name.equals("pg-2") && promoted.getAndSet(false) ? body.replace("\"replica\"", "\"primary\"") : body;
     }, "cluster.move_leader(pg[0], service.Rollout(service.Release(version(\"15.18\")), limit: 1m))")
         .assertEnds(Optional.of("pg-1 is the primary again. Run `patronictl switchover`"));
+  }
+
+  /** pg-2 leads for ten requests, during which pg-1 doesn't follow it. */
+  @Test
+  void aPrimaryThatMovesBackLaterEndsTheWaitAtOnce() throws IOException {
+    var requests = new AtomicInteger();
+    var switched = edits("pg-2~\"replica\"~\"primary\" & pg-1~.*~{} & switchover~.*~200 Successfully switched");
+    run((name, body) -> {
+      if (name.equals("pg-2") && !switchovers.isEmpty()) {
+        requests.incrementAndGet();
+      }
+      var isSwitched = name.equals("switchover") || (!switchovers.isEmpty() && requests.get() <= 10);
+      return isSwitched ? switched.apply(name, body) : body;
+    }, "cluster.move_leader(pg[0], service.Rollout(service.Release(version(\"15.18\")), limit: 5m))")
+        .assertEnds(Optional.of("pg-1 is the primary again"));
+    assertTrue(requests.get() < 20, requests::toString);
+  }
+
+  @Test
+  void aSlowStartThatFailsEndsTheWaitAndIsRepeatedByAResume() throws IOException {
+    var before = edits("pg-2~\"timeline\"~\"pause\": true, $0 & switchover~.*~503 postgres is still starting");
+    var after = edits("pg-2~.*~{\"state\": \"start failed\", \"role\": \"replica\", \"pause\": true}");
+    run((name, body) -> before.apply(name, switchovers.isEmpty() ? body : after.apply(name, body)), """
+        let rollout = service.Rollout(service.Release(version("15.18"), command: "true"), limit: 1m)
+        cluster.install(pg[1], rollout)
+        cluster.restart(pg[1], rollout)
+        """, true).assertEnds(Optional.of("Patroni on pg-2 reports \"start failed\""));
+    assertEquals(2, switchovers.size());
   }
 
   @Test
