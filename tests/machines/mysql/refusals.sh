@@ -13,7 +13,7 @@ upg 0 abort --yes
 on m3 rm /etc/mysql/conf.d/old.cnf
 
 sql m3 'RESET PERSIST group_replication_recovery_get_public_key; SET GLOBAL max_connections = 99'
-JOB=restart refuses 'm3: a restart would undo SET GLOBAL group_replication_recovery_get_public_key' --limit m3
+JOB=restart refuses 'm3: a restart would reset group_replication_recovery_get_public_key' --limit m3
 says 'set on m3 only until its restart: max_connections=99'
 expect "the servers' processes" "$(processes)" "$before"
 
