@@ -11,17 +11,18 @@ offer_updates() { offer_mysql 8.4.2; }
 release() { download conda "mysql-server=$1" "mysql-client=$1"; }
 
 offer_mysql() {
-  local version=$1-1debian12 trees=$WORK/trees-$1
+  local version=$1-1debian12 trees=$WORK/trees-$1 source='Source: mysql-community'
   add_programs "$1" "$trees/server-core/usr" "$trees/client-core/usr"
   add_configuration "$trees/server"
   add_unit "$trees/server" mysql ''
   add_unit "$trees/server" mysql@ ' --defaults-group-suffix=@%I'
   add_scripts "$trees/server"
-  offer_tree mysql-community-client-core "$version" "$trees/client-core"
-  offer_tree mysql-community-client "$version" "$trees/client" "Depends: mysql-community-client-core (= $version)"
-  offer_tree mysql-client "$version" "$trees/meta" "Depends: mysql-community-client (= $version)"
-  offer_tree mysql-community-server-core "$version" "$trees/server-core"
-  offer_tree mysql-community-server "$version" "$trees/server" "Depends: mysql-client (= $version), mysql-community-server-core (= $version)"
+  offer_tree mysql-community-client-core "$version" "$trees/client-core" "$source"
+  offer_tree mysql-community-client "$version" "$trees/client" "$source" "Depends: mysql-community-client-core (= $version)"
+  offer_tree mysql-client "$version" "$trees/meta" "$source" "Depends: mysql-community-client (= $version)"
+  offer_tree mysql-community-server-core "$version" "$trees/server-core" "$source"
+  offer_tree mysql-community-server "$version" "$trees/server" "$source" \
+    "Depends: mysql-client (= $version), mysql-community-server-core (= $version)"
 }
 
 # add_programs VERSION SERVER_USR CLIENT_USR: Oracle ships only protobuf. The other libraries stand in for the system's, so they are in the image.
