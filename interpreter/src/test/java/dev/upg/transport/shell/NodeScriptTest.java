@@ -56,6 +56,26 @@ final class NodeScriptTest {
   }
 
   @Test
+  void startingAndAttachingAJobReportTheBootId() throws Exception {
+    var heard = new ArrayList<String>();
+    var listener = new OutputListener() {
+      @Override
+      public void line(OutputListener.Stream stream, String line) {}
+
+      @Override
+      public void connected(String bootId) {
+        heard.add(bootId);
+      }
+    };
+    try (var machine = new ProcessMachine(home, "dash")) {
+      var command = Command.of("cat /proc/sys/kernel/random/boot_id", LONG).asJob("job");
+      var boot = machine.runner().execute(command, listener).stdout().strip();
+      machine.runner().attach("job", LONG, SudoLogin.NONE, listener);
+      assertEquals(List.of(boot, boot), heard);
+    }
+  }
+
+  @Test
   void resumesAJobThatTheFirstReleaseStarted() throws Exception {
     var text = "echo x >>count; echo one; while [ -d bin ] && [ ! -e gate ]; do sleep 0.1; done; echo two >&2; exit 5";
     try (var machine = new ProcessMachine(home, "dash")) {
