@@ -39,5 +39,5 @@ copy_server() {
   conda=$(download conda "mongodb=$1")
   for library in $(ldd "$conda/bin/mongod" | grep -o "$conda/[^ ]*"); do put m1 "$libraries/${library##*/}" < "$library"; done
   install "$conda/bin/mongod" "$2"
-  "$(download conda patchelf)/bin/patchelf" --force-rpath --set-rpath "$libraries" "$2"
+  patchelf --force-rpath --set-rpath "$libraries" "$2"
 }
