@@ -49,7 +49,9 @@ class CassandraFilesTest {
           version) echo ReleaseVersion: 4.1.7 ;;
           statusbinary) cat cql 2>/dev/null || echo running ;;
           statusgossip) echo running ;;
-          info) echo 'Native Transport active: true' ;;
+          statusbackup) cat backup 2>/dev/null || echo not running ;;
+          statushandoff) echo Hinted handoff is running ;;
+          info) echo 'Native Transport active: true'; echo 'Rack : rack1'; echo 'Token : (invoke with -T/--tokens to see all 16 tokens)' ;;
           tpstats) echo 'ReadStage 0 0'; echo 'Message type' ;;
           describecluster) cat output ;;
         esac
@@ -105,6 +107,24 @@ class CassandraFilesTest {
       echo '-Dcassandra.start_native_transport=false' > conf/jvm.options                                    | would keep CQL clients out
       """)
   void anOptionThatWasLeftOnIsRefused(String change, String expected) throws IOException {
+    shell("sh start; " + change);
+    var said = MACHINE.said(home, "say \"${cassandra.findings(ring)}\"").getLast();
+    assertTrue(said.contains(expected), said);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+      num_tokens: 16  # as before                  | true                                               | []
+      num_tokens: 256                              | true                                               | num_tokens 16, and doesn't start with 256
+      cluster_name: 'Test #2'                      | true                                               | doesn't start with Test #2 from
+      endpoint_snitch: GossipingPropertyFileSnitch | echo rack = b > conf/cassandra-rackdc.properties   | rack rack1, and doesn't start with b
+      endpoint_snitch: SimpleSnitch                | echo rack = b > conf/cassandra-rackdc.properties   | []
+      incremental_backups: True                    | echo running > backup                              | []
+      max_hint_window_in_ms: 10800000              | echo running > backup                              | change incremental_backups from true to false. Put
+      hinted_handoff_enabled: false                | true                                               | change hinted_handoff_enabled from true to false
+      """)
+  void theRunningNodeIsComparedWithItsFiles(String setting, String change, String expected) throws IOException {
+    Files.writeString(home.resolve("conf/cassandra.yaml"), "partitioner: Murmur3Partitioner\n" + setting + "\n");
     shell("sh start; " + change);
     var said = MACHINE.said(home, "say \"${cassandra.findings(ring)}\"").getLast();
     assertTrue(said.contains(expected), said);

@@ -98,9 +98,12 @@ class CassandraJobsTest {
   @CsvSource(delimiter = '|', textBlock = """
       -javaagent:$PWD/bin/../lib/jamm-0.4.0.jar -Dcassandra.jmx.local.port=7299 | touch bin/nodetool | 7299 default
       -javaagent:lib/jamm-0.3.2.jar -Dcassandra.jmx.remote.port=7399            | true               | 7399 nodetool
+      JMX.authenticate=true JMX.password.file=$PWD/logins                       | echo '# a' > logins; echo b c >> logins | default nodetool -u b -pwf HOME/logins
+      JMX.authenticate=true JMX.password.file=$PWD/logins                       | echo b salt hash SHA3-512 > logins      | default nodetool
+      JMX.authenticate=false JMX.password.file=$PWD/logins                      | echo b c > logins                       | default nodetool
       """)
   void theVariablesAreReadFromTheProcess(String options, String change, String expected) throws IOException {
-    install(options);
+    install(options.replace("JMX", "-Dcom.sun.management.jmxremote"));
     shell("mkdir bin; " + change);
     // The stand-in doesn't listen, so the inventory must not have a `jmx_port`.
     var machine = new OnThisMachine("""
@@ -109,7 +112,7 @@ class CassandraJobsTest {
         inventory { group host { nodes 1; home: path } }
         %s
         """);
-    assertEquals(List.of(home + " " + expected), machine.said(home, """
+    assertEquals(List.of(home + " " + expected.replace("HOME", home.toString())), machine.said(home, """
         remote host[0] in host[0].home "sh start"
         let found = cassandra.discover(host[0])
         say "${found["home"] ?? ""} ${found["jmx_port"] ?? "default"} ${found["nodetool"] ?? "default"}"
