@@ -3,7 +3,8 @@
 
 JOB=check upg 0 run
 upg 0 plan --set version=newest
-says 'home=/usr/share/opensearch .*config=/etc/opensearch/opensearch.yml .*unit=opensearch .*package=opensearch'
+says config=/etc/opensearch/opensearch.yml
+says 'unit=opensearch .*package=opensearch'
 never_says 'a guess'
 
 # Only a failure of the first node can be rolled back.

@@ -10,7 +10,7 @@ on m1 sed -i 's/name: other/name: machines/' $config
 on m2 sed -i 's,/srv/empty,/var/lib/opensearch,' $config
 
 on m1 chown root: /etc/opensearch/opensearch.keystore
-JOB=restart refuses "the user of OpenSearch can't read /etc/opensearch/opensearch.keystore"
+JOB=restart refuses "opensearch.keystore, which the user opensearch can't read"
 on m1 chown opensearch: /etc/opensearch/opensearch.keystore
 
 on m1 sed -i '1i node.processors: 2' $config
