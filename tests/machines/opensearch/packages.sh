@@ -13,7 +13,7 @@ install_packages() {
 offer_updates() {
   local home=$WORK/opensearch/usr/share/opensearch jars jar name
   jars=$(download maven org.opensearch:opensearch:2.19.6)
-  for jar in "$jars"/*.jar; do
+  for jar in "$jars"/{opensearch,lucene,jackson}-*.jar; do
     name=${jar##*/}
     rm -f "$home/lib/${name%-[0-9]*}"-[0-9]*.jar
     cp "$jar" "$home/lib"
