@@ -210,10 +210,10 @@ class KafkaChangesTest {
   @Test
   void theResidentJvmNeedsNoHomeDirectory() throws IOException {
     kafka.file("libs/kafka-clients-4.1.0.jar", "");
-    kafka.tool("run-class", "case $1 in *.java) echo \"$2\" > resident ;; *) echo FinalizedVersionLevel ;; esac");
-    kafka.tool("features", "exec $(dirname $0)/kafka-run-class.sh Features \"$@\"");
+    kafka.tool("run-class", "case $1 in *.java) echo \"$2\" > resident ;; esac");
+    kafka.tool("metadata-quorum", "exec $(dirname $0)/kafka-run-class.sh Quorum \"$@\"");
     kafka.profile("export HOME=/dev/null/none");
-    kafka.run("say \"${cluster.finalized(n4, version(\"4.1.0\"))}\"");
+    kafka.run("say \"${cluster.leads(n1)}\"");
     assertContains(home + "/.upg/kafka-", read("resident"));
   }
 
