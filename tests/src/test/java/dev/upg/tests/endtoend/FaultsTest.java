@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
 import dev.upg.clusters.pegasus.model.PegasusSnapshot;
+import dev.upg.practice.PracticeShape;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import java.io.IOException;
@@ -131,8 +132,19 @@ class FaultsTest {
   }
 
   @Test
-  void anEarlyUploadThatFailsIsRepeatedInThatServersTurn() throws Exception {
+  void aServerThatCannotTakeTheReleaseIsFoundBeforeTheFirstStop() throws Exception {
     try (var upgrade = Upgrade.ofJob()) {
+      Files.createFile(upgrade.home("replica-2").resolve(".packages"));
+      var run = upgrade.run(Map.of(), "replica-1", "replica-2");
+      assertEquals(Outcome.FAILED, run.outcome(), run::toString);
+      assertTrue(run.changes().toString().contains("# send pegasus-server"), run::toString);
+      assertTrue(run.events().stream().noneMatch(RunEvent.NodeStarted.class::isInstance), run::toString);
+    }
+  }
+
+  @Test
+  void anEarlyUploadThatFailsIsRepeatedInThatServersTurn() throws Exception {
+    try (var upgrade = new Upgrade(Upgrade.playbook("simplified.upg"), PracticeShape.USUAL)) {
       var obstacle = Files.createFile(upgrade.home("replica-2").resolve(".packages")).toFile();
       var run = upgrade.run(Map.of(), event -> event instanceof RunEvent.NodeStarted started
           && started.node().equals("replica-2") && !obstacle.delete(), "replica-1", "replica-2");

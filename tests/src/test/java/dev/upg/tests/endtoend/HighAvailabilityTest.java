@@ -118,15 +118,15 @@ class HighAvailabilityTest {
   }
 
   @Test
-  void theNextServerGetsItsPackageWhileTheCurrentOneRecovers() {
+  void anUpgradeUploadsToAllServersBeforeTheFirstTurn() {
     assertEquals(List.of("replica-2 during replica-2"), uploads(limited));
-    assertEquals(List.of("replica-1 during replica-1", "replica-3 during replica-1", "replica-4 during replica-3",
-        "replica-5 during replica-4"), uploads(whole));
+    assertEquals(List.of("replica-1 during no turn", "replica-3 during no turn", "replica-4 during no turn",
+        "replica-5 during no turn"), uploads(whole));
   }
 
   private static List<String> uploads(Upgrade.Result run) {
     var uploads = new ArrayList<String>();
-    var current = "";
+    var current = "no turn";
     for (var event : run.events()) {
       if (event instanceof RunEvent.NodeStarted started) {
         current = started.node();

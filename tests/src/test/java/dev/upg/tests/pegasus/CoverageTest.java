@@ -40,7 +40,7 @@ class CoverageTest {
       "_as_problems", "_recovery_problems", "_interval", "await_recovery", "_no_return", "_settings_of",
       "_await_repaired",
       "_service_part", "upload", "_stage", "placed_version", "place_config", "_next_host_names", "start_process",
-      "_still_runs");
+      "_still_runs", "try_release", "_check_program");
 
   /** By name in a case, or as a part of a function that has one. */
   @Test
