@@ -85,6 +85,16 @@ class DolphindbJobsTest {
     }
   }
 
+  /** No space is ever free in /proc. */
+  @Test
+  void aFullVolumeIsRefused() throws IOException {
+    try (var upgrade = new DolphindbUpgrade()) {
+      var config = upgrade.home("host-3").resolve("dolphindb/server/clusterDemo/config/cluster.cfg");
+      Files.writeString(config, "volumes=" + upgrade.home("host-3") + ",/proc\n" + Files.readString(config));
+      assertFails(upgrade.run("upgrade.upg", Map.of()), "free in /proc");
+    }
+  }
+
   private static void assertFails(Upgrade.Result run, String text) {
     assertEquals(Outcome.FAILED, run.outcome(), run::toString);
     assertTrue(run.message().contains(text), run.failure()::toString);

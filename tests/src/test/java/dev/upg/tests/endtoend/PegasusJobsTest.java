@@ -52,7 +52,7 @@ final class PegasusJobsTest extends PegasusAdvice {
     assertTrue(plan.lines().count() <= 60, plan);
     assertFalse(plan.contains("by something else"), plan);
     // The admin shell runs on meta-1, which gets no more changes than another meta server.
-    assertTrue(plan.matches("(?s).*\nchanges +\\d+: the cluster \\d+, .*( meta-\\d (\\d+),)( meta-\\d \\2,){2}.*"),
+    assertTrue(plan.matches("(?s).*\nchanges +\\d+:( meta-\\d (\\d+),)( meta-\\d \\2,){2}.* the cluster \\d+.*"),
         plan);
     var nodes = List.of(NODE, "replica-3", "meta-2", "collector-1");
     var limit = String.join(",", nodes);
