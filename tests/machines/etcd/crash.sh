@@ -1,17 +1,12 @@
 # shellcheck shell=bash
-# A machine reboots during a command that is safe to repeat, once in order and once by force. upg runs the command again without asking.
+# A machine reboots during the installation, once in order and once by force, and starts its server. upg finishes without asking.
 
 first=$(followers | sed -n 1p)
-cat > swap.upg << 'END'
-playbook "Swap"
-inventory { group etcd { nodes 3 } }
-foreach node in etcd { remote node on resume rerun timeout 5m "sh /var/tmp/swap" }
-END
 put "$first" /var/tmp/swap <<< '[ -e /var/tmp/begun ] || { touch /var/tmp/begun; sleep 600; }'
 
 for options in --no-wall --force; do
   on "$first" rm -f /var/tmp/begun
-  PLAYBOOK=swap.upg start_upg run --limit "$first"
+  JOB=restart start_upg run --limit "$first" --set 'command=sh /var/tmp/swap'
   await_run on "$first" test -e /var/tmp/begun
   # The reboot may end systemctl too.
   on "$first" systemctl reboot "$options" || true

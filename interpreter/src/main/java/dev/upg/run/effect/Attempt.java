@@ -26,7 +26,7 @@ final class Attempt {
   private final Consumer<Optional<String>> intend;
   private volatile Optional<String> job;
   private volatile boolean hasBegun;
-  private boolean wasRepeated;
+  private boolean wasEndedByReboot;
   private Optional<HostFailure> unreached = Optional.empty();
 
   /**
@@ -51,19 +51,13 @@ final class Attempt {
     return repeat != Repeat.NEVER;
   }
 
-  /** Only once, since the change itself may cause the reboot. */
-  boolean mayRepeatAfterReboot() {
-    return repeat == Repeat.ALSO_AFTER_REBOOT && !wasRepeated;
+  void endedByReboot() {
+    wasEndedByReboot = true;
   }
 
-  /** The job that repeats the change. The earlier one may have done part of its work, whatever becomes of this one. */
-  String afterReboot() {
-    var ended = job.orElseThrow();
-    wasRepeated = true;
-    job = begin(check);
-    hasBegun = false;
-    ledger.jobs().forgetAtEnd(machine, ended);
-    return job.orElseThrow();
+  /** Whether its statement may be retried without a question: a reboot has left none of its processes. */
+  boolean isRetried() {
+    return wasEndedByReboot && repeat == Repeat.ALSO_AFTER_REBOOT;
   }
 
   private Optional<String> begin(Runnable beforeIntent) {

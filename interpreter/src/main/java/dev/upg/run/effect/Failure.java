@@ -38,6 +38,8 @@ public final class Failure extends RuntimeException {
 
     record Transport(Optional<String> unreachable) implements Kind {}
 
+    record Reboot(String node) implements Kind {}
+
     record Guard(Site.Guard guarding) implements Kind {}
 
     record Refusal() implements Kind {}
@@ -78,6 +80,15 @@ public final class Failure extends RuntimeException {
   /** A transport failure of a node that accepts no connection. */
   public static Failure ofUnreachable(Diagnostic diagnostic, String node) {
     return new Failure(diagnostic, List.of(), new Kind.Transport(Optional.of(node)));
+  }
+
+  /** A transport failure after which the statement is safe to retry: a reboot has ended a repeatable command. */
+  static Failure ofReboot(Diagnostic diagnostic, String node) {
+    return new Failure(diagnostic, List.of(), new Kind.Reboot(node));
+  }
+
+  public Optional<String> rebootedNode() {
+    return kind instanceof Kind.Reboot(var node) ? Optional.of(node) : Optional.empty();
   }
 
   /** A guard's breach: nothing in its block may go on. */
@@ -126,7 +137,7 @@ public final class Failure extends RuntimeException {
   }
 
   public boolean isTransport() {
-    return kind instanceof Kind.Transport;
+    return kind instanceof Kind.Transport || kind instanceof Kind.Reboot;
   }
 
   public boolean isGuard() {

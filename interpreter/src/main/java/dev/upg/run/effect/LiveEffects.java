@@ -2,6 +2,7 @@ package dev.upg.run.effect;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
@@ -89,7 +90,7 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     };
     var accept = effect.accept().stream().map(String::valueOf).toList();
     var meaning = site.meaning(at, effect::programs);
-    var repeat = repeat(onResume, meaning);
+    var repeat = repeat(onResume, meaning, at);
     var attempt = new Attempt(run.ledger(), key, node.name(), run.hosts().address(node), isCommand, repeat, check,
         job -> {
           if (meaning.kind() != ChangeMeaning.Kind.FINALIZES && site.finalizes()) {
@@ -116,12 +117,12 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     }
   }
 
-  /** A reboot may have started the server again, and the checks that allowed taking it down are old by then. */
-  private static Attempt.Repeat repeat(OnResume onResume, ChangeMeaning meaning) {
+  /** A reboot may have started the server again. Only the library is known to check for that in the statement that is retried. */
+  private static Attempt.Repeat repeat(OnResume onResume, ChangeMeaning meaning, Span at) {
     if (onResume != OnResume.RERUN) {
       return Attempt.Repeat.NEVER;
     }
-    return meaning.takesDown() ? Attempt.Repeat.ON_RESUME : Attempt.Repeat.ALSO_AFTER_REBOOT;
+    return meaning.takesDown() || !LibrarySource.contains(at) ? Attempt.Repeat.ON_RESUME : Attempt.Repeat.ALSO_AFTER_REBOOT;
   }
 
   private void requirePresent(Value.NodeRef node, Span at) {

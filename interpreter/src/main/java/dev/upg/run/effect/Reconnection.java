@@ -14,7 +14,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -61,21 +60,15 @@ public record Reconnection(RunServices run, String node, Consumer<Duration> slee
       return host.execute(command, unrepeated);
     } catch (HostFailure.ConnectionLost lost) {
       say("Connection lost; the command continues on the node. Waiting for its result");
-      var result = overAnother(lost, start, command.timeout(), () -> recover(host, command, attempt, unrepeated));
-      if (result.isPresent()) {
-        return result.get();
-      }
+      return overAnother(lost, start, command.timeout(), () -> recover(host, command, attempt, unrepeated));
     }
-    say("The machine rebooted during the command, which is safe to repeat. Running it again");
-    return execute(host, command.asJob(attempt.afterReboot()), attempt, listener);
   }
 
-  /** The result of a job whose connection broke; empty if a reboot has ended it, and it is to be repeated. */
-  private Optional<CommandResult> recover(Host host, Command command, Attempt attempt, Unrepeated output)
+  /** The result of a job whose connection broke. */
+  private CommandResult recover(Host host, Command command, Attempt attempt, Unrepeated output)
       throws HostFailure, InterruptedException {
     var job = attempt.job().orElseThrow();
     output.beginsAnew();
-    BooleanSupplier repeats = () -> output.hasRebooted() && attempt.mayRepeatAfterReboot();
     try {
       var result = switch (host.attach(job, command.timeout(), command.sudo(), output)) {
         case JobAnswer.Finished(var finished) -> finished;
@@ -86,13 +79,17 @@ public record Reconnection(RunServices run, String node, Consumer<Duration> slee
         }
         case JobAnswer.Unknown(var known) -> throw new HostFailure.EndUnknown(node, known);
       };
-      return mayBeShutdown(result) && repeats.getAsBoolean() ? Optional.empty() : Optional.of(result);
-    } catch (HostFailure failure) {
-      if ((failure instanceof HostFailure.EndUnknown || mayBeShutdown(failure)) && repeats.getAsBoolean()) {
-        return Optional.empty();
+      if (!mayBeShutdown(result) || !output.hasRebooted() || !attempt.isRepeatable()) {
+        return result;
       }
-      throw failure;
+    } catch (HostFailure failure) {
+      boolean isCut = failure instanceof HostFailure.EndUnknown || mayBeShutdown(failure);
+      if (!isCut || !output.hasRebooted() || !attempt.isRepeatable()) {
+        throw failure;
+      }
     }
+    attempt.endedByReboot();
+    throw new HostFailure.EndUnknown(node, "The machine has rebooted.");
   }
 
   /** Runs a command that changes nothing: it may be run again where its connection broke, or a suspension may have broken it. */

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -39,6 +40,7 @@ final class Decisions {
   private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
 
   private final ReentrantLock deciding = new ReentrantLock();
+  private final Set<String> rebooted = ConcurrentHashMap.newKeySet();
 
   private final RunServices run;
   private final Ledger ledger;
@@ -66,6 +68,10 @@ final class Decisions {
         }
         return once.get();
       } catch (Failure failure) {
+        if (isRetriedAfterReboot(frame, failure)) {
+          again = true;
+          continue;
+        }
         if (!isAsked(statement, frame, failure)) {
           throw failure;
         }
@@ -86,15 +92,27 @@ final class Decisions {
     }
   }
 
+  /** A retry repeats the checks that the command relied on. A node gets one, because the command may have caused the reboot. */
+  private boolean isRetriedAfterReboot(Frame frame, Failure failure) {
+    var node = failure.rebootedNode();
+    if (node.isEmpty() || !isOwn(frame) || run.stopping().isStopAsked() || !rebooted.add(node.get())) {
+      return false;
+    }
+    run.reporter().report(now -> new RunEvent.Said(now, node, "The machine rebooted during the command, which is safe to repeat. Retrying"));
+    return true;
+  }
+
+  private static boolean isOwn(Frame frame) {
+    return frame.attended() && !frame.looks() && frame.position().recorded() && !frame.shielded() && frame.isInPlaybook();
+  }
+
   private boolean isAsked(Statement statement, Frame frame, Failure failure) {
-    boolean isOwn = frame.attended() && !frame.looks() && frame.position().recorded() && !frame.shielded()
-        && frame.isInPlaybook();
     boolean isOpen = !failure.isDecided() && !FINAL.contains(failure.bare().code())
         && frame.guards().stream().noneMatch(failure::isOf)
         && (!failure.isGuard() || ((statement instanceof Statement.Guard || statement instanceof Statement.With)
             && !frame.place().isIn(Step.Part.BODY)));
     boolean saysItself = statement instanceof Statement.Fail || statement instanceof Statement.Confirm;
-    return isOwn && isOpen && !saysItself && policy.get().isPresent() && !run.stopping().isStopAsked()
+    return isOwn(frame) && isOpen && !saysItself && policy.get().isPresent() && !run.stopping().isStopAsked()
         && failure.goneNode().isEmpty()
         && !frame.cancelled().getAsBoolean();
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A repeatable command runs again by itself only if a new boot ID proves that nothing of it is left. */
+/** A repeatable command of the library runs again by itself only if a new boot ID proves that nothing of it is left. */
 final class RebootTest {
   /** What the machine says about the job afterwards. */
   enum Job { LOST, ERASED, TERMINATED, KILLED, SUCCEEDED, FAILED }
@@ -81,25 +81,26 @@ final class RebootTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      on resume rerun "./swap"            | 1/2   | LOST       | 2 | SUCCEEDED
-      on resume rerun "./swap"            | 1/2   | ERASED     | 2 | SUCCEEDED
-      on resume rerun "./swap"            | 1/2   | TERMINATED | 2 | SUCCEEDED
-      on resume rerun "./swap"            | 1/2   | KILLED     | 2 | SUCCEEDED
-      on resume rerun "./swap"            | 1/2   | SUCCEEDED  | 1 | SUCCEEDED
-      on resume rerun "./swap"            | 1/2   | FAILED     | 1 | FAILED
-      on resume rerun "./swap"            | 1/1   | LOST       | 1 | FAILED
-      on resume rerun "./swap"            | 1/    | LOST       | 1 | FAILED
-      on resume rerun "./swap"            | /2    | LOST       | 1 | FAILED
-      on resume rerun "./swap"            | 1/2/3 | LOST       | 2 | FAILED
-      on resume rerun "systemctl stop db" | 1/2   | LOST       | 1 | FAILED
-      timeout 1m "./swap"                 | 1/2   | LOST       | 1 | FAILED
+      packages.discard()                   | 1/2   | LOST       | 2 | SUCCEEDED
+      packages.discard()                   | 1/2   | ERASED     | 2 | SUCCEEDED
+      packages.discard()                   | 1/2   | TERMINATED | 2 | SUCCEEDED
+      packages.discard()                   | 1/2   | KILLED     | 2 | SUCCEEDED
+      packages.discard()                   | 1/2   | SUCCEEDED  | 1 | SUCCEEDED
+      packages.discard()                   | 1/2   | FAILED     | 1 | FAILED
+      packages.discard()                   | 1/1   | LOST       | 1 | FAILED
+      packages.discard()                   | 1/    | LOST       | 1 | FAILED
+      packages.discard()                   | /2    | LOST       | 1 | FAILED
+      packages.discard()                   | 1/2/3 | LOST       | 2 | FAILED
+      remote node on resume rerun "./swap" | 1/2   | LOST       | 1 | FAILED
+      remote node "./swap"                 | 1/2   | LOST       | 1 | FAILED
       """)
   void afterALostConnection(String command, String boots, Job job, int sent, Outcome outcome, @TempDir Path folder)
       throws IOException {
     var playbook = Files.writeString(folder.resolve("swap.upg"), """
         playbook "Swap"
+        use distribution
         inventory { group web { nodes 1 } }
-        foreach node in web { remote node %s }
+        foreach node in web { let packages = distribution.Selection(node, "apt"); %s }
         """.formatted(command));
     var run = new FolderRun(folder, playbook, List.of("a"));
     try (var journal = run.begin(); var machine = new Machine(List.of(boots.split("/", -1)), job)) {
