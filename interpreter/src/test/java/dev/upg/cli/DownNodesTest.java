@@ -251,6 +251,23 @@ final class DownNodesTest {
   }
 
   @Test
+  void aNodeThatHasComeBackSinceTheRollbackBeganFollowsOneThatIsStillDown() throws IOException {
+    servers.write("a2.bad-2.0", "");
+    servers.write("a3.bad-2.0", "");
+    servers.playbook("upgrade", "foreach node in app stop after 2 failures { TURN }");
+    servers.playbook("rollback", """
+        foreach node in app { require (probe node in node.home "cat ready").lines == ["yes"]; TURN }""");
+    upg(3, session, "run upgrade.upg -i hosts.ini");
+    servers.changes();
+    servers.write("ready", "no\n");
+    upg(3, session, "rollback --yes");
+    servers.write("ready", "yes\n");
+    servers.write("a2.up", "2.0\n");
+    upg(0, session, "resume");
+    assertEquals("a3=1.0 a2=1.0 a1=1.0", servers.changes());
+  }
+
+  @Test
   void aNodeThatAnAbortedRollbackLeftDownGoesFirstInTheNext() throws IOException {
     failAt("a3", "foreach node in app { TURN }");
     servers.write("a2.bad-1.0", "");

@@ -76,7 +76,7 @@ public record DownNodes(Frame frame) {
   private List<String> stillDown() {
     var unconfirmed = frame.program().bound().undone().map(Bound.Undone::unconfirmed).orElse(List.of());
     return all().stream().filter(node -> leftDown().contains(node) || unconfirmed.contains(node))
-        .filter(frame.ledger().notes().failingNodes()::contains).toList();
+        .filter(frame.ledger().notes()::isStillFailing).toList();
   }
 
   private List<String> foundDown() {
@@ -110,6 +110,8 @@ public record DownNodes(Frame frame) {
     var outliers = Outliers.among(servers, loop, frame);
     for (var item : servers) {
       var node = Turn.of(loop, item).orElseThrow().node();
+      // Without outliers, all may have failed.
+      frame.ledger().notes().passesAgain(node, !outliers.isEmpty() && !outliers.contains(item) && stateOf(node).hasFailedCheckOf(loop));
       if (outliers.contains(item)) {
         failsCheck(new Turn(loop, node));
       } else if (foundDown().contains(node) || (leftDown().contains(node) && !stateOf(node).isInLimit())) {

@@ -17,6 +17,8 @@ public final class Notes {
   private final Set<Subject> recorded = ConcurrentHashMap.newKeySet();
   private final Map<String, Moment.Recovery> recoveries = new ConcurrentHashMap<>();
   private final Set<String> failingNodes = new CopyOnWriteArraySet<>();
+  /** Not journaled: each process probes its nodes afresh. */
+  private final Set<String> passingAgain = ConcurrentHashMap.newKeySet();
   private volatile Optional<Notes> leader = Optional.empty();
 
   /** A value, and whether an earlier process of the run wrote it. */
@@ -70,6 +72,19 @@ public final class Notes {
   public List<String> failingNodes() {
     return Stream.concat(leader.stream().flatMap(others -> others.failingNodes().stream()), failingNodes.stream())
         .distinct().toList();
+  }
+
+  /** Records whether one of the {@link #failingNodes} has just passed the check that it had failed. */
+  public void passesAgain(String node, boolean passes) {
+    if (passes) {
+      passingAgain.add(node);
+    } else {
+      passingAgain.remove(node);
+    }
+  }
+
+  public boolean isStillFailing(String node) {
+    return leader.map(others -> others.isStillFailing(node)).orElse(false) || (failingNodes.contains(node) && !passingAgain.contains(node));
   }
 
   public Optional<Moment.Recovery> recovery(String node) {
