@@ -38,6 +38,9 @@ public interface Site {
   /** Whether a change here is in a function that finalizes. */
   boolean finalizes();
 
+  /** Whether a change here is in a function that hands over. */
+  boolean handsOver();
+
   /** Fails if a rollback must not make this change yet. */
   void admit(Effect<?> change, Span at);
 

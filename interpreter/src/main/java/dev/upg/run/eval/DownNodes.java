@@ -5,7 +5,6 @@ import dev.upg.language.library.LibrarySource;
 import dev.upg.language.meaning.Availability;
 import dev.upg.language.meaning.Availability.Proof;
 import dev.upg.language.meaning.ChangeMeaning;
-import dev.upg.language.meaning.Changes;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
@@ -252,7 +251,7 @@ public record DownNodes(Frame frame) {
     var own = turns.isEmpty()
         ? Stream.of(target.name()).filter(all()::contains).toList()
         : ownTurns().stream().map(Turn::node).toList();
-    boolean isHarmless = meaning.onlyPrepares() && frame.section().calls().stream().noneMatch(Changes::handsOver);
+    boolean isHarmless = meaning.onlyPrepares() && !frame.handsOver();
     boolean mayTakeOther = own.isEmpty()
         ? meaning.takesDown() || (meaning.mayTakeDown() && !isSetting && !isHarmless)
         : meaning.takesDown() && !all().contains(target.name()) && frame.program().bound().isInLimit(target);

@@ -5,6 +5,7 @@ import dev.upg.language.check.CheckedModule;
 import dev.upg.language.command.Invocation;
 import dev.upg.language.library.Library;
 import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.language.meaning.Changes;
 import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.language.meaning.Checks;
 import dev.upg.language.meaning.Term;
@@ -329,6 +330,11 @@ public record Frame(Context context, CheckedModule module, Environment environme
   @Override
   public ChangeMeaning meaning(Span at, Supplier<List<Invocation>> programs) {
     return program().changes().of(section.calls(), at, programs);
+  }
+
+  @Override
+  public boolean handsOver() {
+    return section.calls().stream().anyMatch(Changes::handsOver);
   }
 
   @Override

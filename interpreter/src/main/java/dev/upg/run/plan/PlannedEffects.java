@@ -36,7 +36,8 @@ record PlannedEffects(RunServices run, Foresight foresight) implements Effects {
     var name = node + ": " + StringUtils.abbreviate(title, "…", NAME);
     var meaning = site.meaning(at, effect::programs);
     // In a run, the library finds what it has staged, and doesn't stage it again.
-    if (meaning.onlyPrepares() && LibrarySource.contains(at) && !foresight.staged().add(List.of(node, text))) {
+    boolean stages = meaning.onlyPrepares() && !site.handsOver() && LibrarySource.contains(at);
+    if (stages && !foresight.staged().add(List.of(node, text))) {
       return effect.unknown(name);
     }
     var target = site.changesCluster() ? "the cluster" : node;
