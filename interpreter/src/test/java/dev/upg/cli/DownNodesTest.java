@@ -256,6 +256,9 @@ final class DownNodesTest {
     servers.write("a3.bad-2.0", "");
     servers.playbook("upgrade", "foreach node in app stop after 2 failures { TURN }");
     servers.playbook("rollback", """
+        ## @prepares
+        action send() { remote app[0] "true" }
+        send()
         foreach node in app { require (probe node in node.home "cat ready").lines == ["yes"]; TURN }""");
     upg(3, session, "run upgrade.upg -i hosts.ini");
     servers.changes();
