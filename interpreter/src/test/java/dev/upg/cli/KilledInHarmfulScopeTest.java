@@ -214,7 +214,9 @@ final class KilledInHarmfulScopeTest extends CommandsInFolder {
     var result = upg("resume --format json");
     assertEquals("", result.err());
     var events = result.out().lines().toList();
-    assertTrue(events.get(0).contains("\"hint\"") && events.get(0).contains("Restored the state before `writes refused` on kv-1"),
+    assertTrue(
+        events.get(0).contains("\"hint\"")
+            && events.get(0).contains("Restored the state before `writes refused` on kv-1"),
         result.out());
     assertTrue(events.get(1).contains("\"run-started\""), result.out());
     assertTrue(events.stream().takeWhile(event -> !event.contains("\"run-resumed\""))

@@ -61,11 +61,12 @@ final class ResumedWordsTest extends CommandsInFolder {
 
   @Test
   void onlyANodeThatNeedsNothingIsUpToDate() throws IOException {
-    var result = start("""
-        ## @due
-        probe due(node: node, down: list<node>) -> bool { return (probe node "echo ${node.name}").stdout.trim() != "kv-2" }
-        foreach node in kv where node.name != "kv-4" and due(node, [kv[1]]) and node.name != "kv-3" { remote node "true" }
-        """);
+    var result = start(
+        """
+            ## @due
+            probe due(node: node, down: list<node>) -> bool { return (probe node "echo ${node.name}").stdout.trim() != "kv-2" }
+            foreach node in kv where node.name != "kv-4" and due(node, [kv[1]]) and node.name != "kv-3" { remote node "true" }
+            """);
     assertEnds(result, Exit.FINE, "up to date: kv-2; skipped: kv-3, kv-4");
     assertTrue(result.out().matches("(?s).*\nkv-2 +up to date\nkv-3 +skipped +excluded by `where`\nkv-4 +skipped.*"),
         result.out());

@@ -22,6 +22,7 @@ public record RunTarget(Optional<Inventory> inventory, Map<String, Object> setti
   }
 
   public RunTarget withServers(List<HostServers> servers) {
-    return new RunTarget(inventory.map(hosts -> hosts.with(servers)), settings, sshConfig, practice, measurements, remarks);
+    return new RunTarget(inventory.map(hosts -> hosts.with(servers)), settings, sshConfig, practice, measurements,
+        remarks);
   }
 }

@@ -110,13 +110,14 @@ public final class CommandLineRun {
   /** @param rollout the ID given with {@code --rollout} */
   public int execute(RunStore store, Optional<String> rollout) {
     var search = new ServerSearch(store, continuation);
-    return compile(store, rollout).map(compilation -> preparation.execute(compilation, search, (bound, target, signals) -> {
-      int status = run(bound, target, signals, store, rollout, Optional.empty());
-      if (rollsBack.get()) {
-        new Rollback(this, store, bound, target, signals).afterFailure(folder.orElseThrow());
-      }
-      return status;
-    })).orElse(Exit.REFUSED);
+    return compile(store, rollout)
+        .map(compilation -> preparation.execute(compilation, search, (bound, target, signals) -> {
+          int status = run(bound, target, signals, store, rollout, Optional.empty());
+          if (rollsBack.get()) {
+            new Rollback(this, store, bound, target, signals).afterFailure(folder.orElseThrow());
+          }
+          return status;
+        })).orElse(Exit.REFUSED);
   }
 
   /** Compiles this as the rollback of a stored run. */

@@ -189,7 +189,8 @@ public record Preparation(Environment environment, RunOptions options, Parts par
     }
     var found = target.withServers(servers);
     var diagnostics = new Diagnostics();
-    var bound = Binder.bind(hosts.program(), found.inventory(), options.groups(), found.settings(), options.limit(), missingNodes, diagnostics);
+    var bound = Binder.bind(hosts.program(), found.inventory(), options.groups(), found.settings(), options.limit(),
+        missingNodes, diagnostics);
     if (bound.isEmpty()) {
       return refuse(diagnostics.sorted());
     }

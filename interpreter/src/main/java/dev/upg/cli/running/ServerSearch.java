@@ -31,7 +31,8 @@ public record ServerSearch(RunStore store, Optional<Continuation> continued) {
         ? List.<RunStore>of()
         : List.of(store, new FolderStore(preparation.environment().directory()));
     var earlier = new EarlierNotes(hosts, stores, Optional.empty(), Optional.empty());
-    return probe(hosts, preparation, target, signals).stream().map(listed -> servers(listed, earlier, preparation.display())).toList();
+    return probe(hosts, preparation, target, signals).stream()
+        .map(listed -> servers(listed, earlier, preparation.display())).toList();
   }
 
   private static List<HostServers> recorded(Bound hosts, Continuation run) {

@@ -296,7 +296,8 @@ final class ExpressionChecker {
   }
 
   /** For a lambda that may have one of several results: {@code required} selects it by the type of the body. */
-  static Type.FunctionOf lambda(Expression.Lambda lambda, List<Type> parameters, Type usual, UnaryOperator<Type> required, Context context) {
+  static Type.FunctionOf lambda(Expression.Lambda lambda, List<Type> parameters, Type usual,
+      UnaryOperator<Type> required, Context context) {
     var inner = context.inner();
     for (int i = 0; i < lambda.parameters().size(); i++) {
       var name = lambda.parameters().get(i);

@@ -140,8 +140,9 @@ public final class Transitions {
   }
 
   private static boolean hasCommand(Term code, Predicate<Kind> isWanted) {
-    return !LibrarySource.contains(code.node().span()) && Children.all(code.node(), Expression.RemoteCommand.class).stream()
-        .filter(Expression.RemoteCommand::changes).map(Changes::of).anyMatch(isWanted);
+    return !LibrarySource.contains(code.node().span())
+        && Children.all(code.node(), Expression.RemoteCommand.class).stream()
+            .filter(Expression.RemoteCommand::changes).map(Changes::of).anyMatch(isWanted);
   }
 
   private static boolean disrupts(CheckedFunction function) {

@@ -71,7 +71,8 @@ public record Claims(Map<String, String> nodes, Baseline baseline, PracticeState
       return altered(servers(name)).or(() -> made.stream()
           .filter(change -> isFor(name, change) && !change.key().isOfScope())
           .filter(change -> !node.detail().equals(Optional.of(Detail.PREPARED_ONLY))
-              || !change.meaning().onlyPrepares()).findFirst().map(Claims::ran));
+              || !change.meaning().onlyPrepares())
+          .findFirst().map(Claims::ran));
     }
     if (node.state() == State.DONE
         && made.stream().noneMatch(change -> change.key().itemNames().anyMatch(name::equals))) {

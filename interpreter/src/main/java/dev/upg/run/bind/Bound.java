@@ -83,11 +83,13 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
     return bareHosts(group, groups.getOrDefault(group.name(), List.of()), addresses);
   }
 
-  static List<Value.NodeRef> bareHosts(CheckedProgram.Group group, List<Value.NodeRef> nodes, Map<String, HostAddress> addresses) {
+  static List<Value.NodeRef> bareHosts(CheckedProgram.Group group, List<Value.NodeRef> nodes,
+      Map<String, HostAddress> addresses) {
     if (!group.listsServers()) {
       return List.of();
     }
-    var counts = nodes.stream().collect(Collectors.groupingBy(node -> addresses.get(node.name()), Collectors.counting()));
+    var counts = nodes.stream()
+        .collect(Collectors.groupingBy(node -> addresses.get(node.name()), Collectors.counting()));
     return nodes.stream().filter(node -> !node.variables().containsKey(CheckedProgram.Group.PORT)
         && counts.get(addresses.get(node.name())) == 1).toList();
   }

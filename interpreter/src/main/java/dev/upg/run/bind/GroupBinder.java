@@ -101,8 +101,9 @@ final class GroupBinder {
         inventory.nodes().stream().filter(other -> found.names().contains(other.name()))
             .forEach(other -> diagnostics.add(Diagnostic.error(Code.BAD_NODE_VARIABLE,
                 "A server that was found on `" + host.name() + "` has the name of another node", other.origin(),
-                "already in the inventory").help("Rename this node, or give each server of `" + host.name()
-                    + "` its own line with a `" + group.declaration().source(CheckedProgram.Group.PORT) + "`.")));
+                "already in the inventory").help(
+                    "Rename this node, or give each server of `" + host.name()
+                        + "` its own line with a `" + group.declaration().source(CheckedProgram.Group.PORT) + "`.")));
       }
     }
     return servers.isEmpty() ? List.of(host) : servers.stream().distinct().toList();

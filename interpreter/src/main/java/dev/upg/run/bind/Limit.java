@@ -65,12 +65,14 @@ final class Limit {
     var parts = new LinkedHashMap<String, List<String>>();
     for (var found : servers) {
       for (var server : found.names()) {
-        parts.computeIfAbsent(found.host(), host -> new ArrayList<>(bound.contains(host) ? List.of(host) : List.of())).add(server);
+        parts.computeIfAbsent(found.host(), host -> new ArrayList<>(bound.contains(host) ? List.of(host) : List.of()))
+            .add(server);
         names.putIfAbsent(server, List.of(server));
         discovered.add(server);
       }
     }
-    names.replaceAll((name, nodes) -> nodes.stream().flatMap(node -> parts.getOrDefault(node, List.of(node)).stream()).toList());
+    names.replaceAll(
+        (name, nodes) -> nodes.stream().flatMap(node -> parts.getOrDefault(node, List.of(node)).stream()).toList());
   }
 
   /** Intersections and exclusions apply last, wherever they stand. */
@@ -157,7 +159,8 @@ final class Limit {
   }
 
   private void report(String title) {
-    diagnostics.add(Diagnostic.error(Code.UNKNOWN_LIMIT, title).help("`upg inventory -i FILE` lists the nodes and groups."
-        + (discovered.isEmpty() ? "" : " Found on its hosts: " + Names.of(discovered) + ".")));
+    diagnostics
+        .add(Diagnostic.error(Code.UNKNOWN_LIMIT, title).help("`upg inventory -i FILE` lists the nodes and groups."
+            + (discovered.isEmpty() ? "" : " Found on its hosts: " + Names.of(discovered) + ".")));
   }
 }

@@ -28,7 +28,8 @@ final class NoteNatives {
     natives.put("service._is_first", call -> Value.bool(call.first(call.text(0), call.text(1)).equals(call.text(1))));
     natives.put("service.is_guessed", call -> Value.bool(call.doubts().isGuessed(call.node(0), call.text(1))));
     natives.put("service._report_candidates", call -> {
-      call.doubts().addCandidates(call.node(0).name(), new Doubts.Candidates(call.text(1).lines().toList(), call.text(2)));
+      call.doubts().addCandidates(call.node(0).name(),
+          new Doubts.Candidates(call.text(1).lines().toList(), call.text(2)));
       return Value.NOTHING;
     });
     natives.put("service.is_given_up", call -> Value.bool(call.isGivenUp(call.node(0))));

@@ -201,7 +201,8 @@ public final class CommandEffect extends Effect<Failure> {
     return switch (failure) {
       case HostFailure.Unreachable e -> Failure.ofUnreachable(told, node().name());
       case HostFailure.ConnectionLost e -> Failure.ofTransport(told);
-      case HostFailure.EndUnknown e when dispatch.attempt().filter(Attempt::isRetried).isPresent() -> Failure.ofReboot(told, node().name());
+      case HostFailure.EndUnknown e when dispatch.attempt().filter(Attempt::isRetried).isPresent() ->
+        Failure.ofReboot(told, node().name());
       case HostFailure.EndUnknown e -> Failure.ofTransport(told);
       case HostFailure.TimedOut e -> Failure.ofTransport(told);
       default -> Failure.of(told);

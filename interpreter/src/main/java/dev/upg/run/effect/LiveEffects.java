@@ -122,7 +122,9 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     if (onResume != OnResume.RERUN) {
       return Attempt.Repeat.NEVER;
     }
-    return meaning.takesDown() || !LibrarySource.contains(at) ? Attempt.Repeat.ON_RESUME : Attempt.Repeat.ALSO_AFTER_REBOOT;
+    return meaning.takesDown() || !LibrarySource.contains(at)
+        ? Attempt.Repeat.ON_RESUME
+        : Attempt.Repeat.ALSO_AFTER_REBOOT;
   }
 
   private void requirePresent(Value.NodeRef node, Span at) {

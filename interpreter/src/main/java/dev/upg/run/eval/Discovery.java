@@ -1,7 +1,12 @@
 package dev.upg.run.eval;
 
 import static dev.upg.language.check.CheckedProgram.Group.PORT;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.upg.run.eval.DiscoveredTexts.GUESSES;
+import static dev.upg.run.eval.DiscoveredTexts.decode;
+import static dev.upg.run.eval.DiscoveredTexts.encode;
+import static dev.upg.run.eval.DiscoveredTexts.guesses;
+import static dev.upg.run.eval.DiscoveredTexts.setGuesses;
+import static dev.upg.run.eval.DiscoveredTexts.words;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
@@ -15,8 +20,6 @@ import dev.upg.language.value.Value;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.effect.Failure;
 import dev.upg.transport.host.HostAddress;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -85,8 +88,6 @@ public final class Discovery {
   private static final String SOURCE = "source";
   /** The names of the values that the function has only guessed. */
   private static final String GUESSED = "guessed";
-  /** The same in a note, and once the function has returned, where no variable can have its name. */
-  private static final String GUESSES = "@guessed";
   /** In a note: the inventory's group. Another database's playbook may have the same name for its own. */
   private static final String GROUP = "@group";
 
@@ -118,7 +119,8 @@ public final class Discovery {
         discovery.found.keySet().forEach(node -> discovery.undecided(node).ifPresent(undecided::add));
         discovery.found.forEach((node, values) -> values.forEach((name, value) -> {
           var text = group.declaration().source(name) + "=" + value.show();
-          nodes.computeIfAbsent(Map.entry(text, discovery.origins.getOrDefault(List.of(node.name(), name), Origin.SERVER)),
+          nodes.computeIfAbsent(
+              Map.entry(text, discovery.origins.getOrDefault(List.of(node.name(), name), Origin.SERVER)),
               any -> new ArrayList<>()).add(node.name());
           roles.merge(text, " " + group.name(), (one, other) -> one.equals(other) ? one : "");
           servers.computeIfAbsent(node.name(), any -> new HashSet<>()).add(values);
@@ -201,22 +203,6 @@ public final class Discovery {
       servers.add(texts);
     }
     return servers;
-  }
-
-  private static List<String> words(String text) {
-    return Stream.of(text.split("\\s+", -1)).filter(word -> !word.isEmpty()).toList();
-  }
-
-  private static List<String> guesses(Map<String, String> texts) {
-    return words(texts.getOrDefault(GUESSES, ""));
-  }
-
-  private static void setGuesses(Map<String, String> texts, List<String> names) {
-    if (names.isEmpty()) {
-      texts.remove(GUESSES);
-    } else {
-      texts.put(GUESSES, String.join(" ", names));
-    }
   }
 
   private Stream<String> missing(Value.NodeRef node, Map<String, String> texts) {
@@ -338,12 +324,10 @@ public final class Discovery {
     Optional.ofNullable(texts.get(USER)).filter(any -> !group.type().variables().containsKey(USER))
         .ifPresent(user -> values.put(USER, Value.text(user)));
     guesses(texts).forEach(name -> origins.putIfAbsent(List.of(node.name(), name), new Origin("", true)));
+    var kept = texts.entrySet().stream()
+        .filter(text -> values.containsKey(text.getKey()) || text.getKey().equals(GUESSES));
     frame.context().interpreter().note(key(node.name()) + group.name(),
-        Stream
-            .concat(texts.entrySet().stream().filter(text -> values.containsKey(text.getKey()) || text.getKey().equals(GUESSES)),
-                Stream.of(Map.entry(GROUP, inventoryGroup())))
-            .map(text -> text.getKey() + "=" + URLEncoder.encode(frame.reporter().hideSecrets(text.getValue()), UTF_8))
-            .collect(joining(" ")));
+        encode(Stream.concat(kept, Stream.of(Map.entry(GROUP, inventoryGroup()))), frame.reporter()::hideSecrets));
   }
 
   /** Makes these the node's values, and returns them. */
@@ -376,8 +360,9 @@ public final class Discovery {
     return Diagnostic.failed(Code.MISSING_NODE_VARIABLE,
         "`" + node.name() + "` has " + candidates.servers().size() + " servers, and the inventory selects none of them",
         lambda.span(), String.join("; ", candidates.servers()))
-        .help("Set `" + setting + "` for `" + node.name() + "`. Each further server of this cluster needs its own line: `"
-            + node.name() + "-2 ansible_host=" + node.host() + " " + setting + "`.");
+        .help(
+            "Set `" + setting + "` for `" + node.name() + "`. Each further server of this cluster needs its own line: `"
+                + node.name() + "-2 ansible_host=" + node.host() + " " + setting + "`.");
   }
 
   private String inventoryGroup() {
@@ -400,12 +385,5 @@ public final class Discovery {
   /** Begins the key of the node's note. The playbook's name for the group follows. */
   private static String key(String node) {
     return "variables of " + node + " in ";
-  }
-
-  private static Map<String, String> decode(String note) {
-    var texts = new LinkedHashMap<String, String>();
-    Stream.of(note.split(" ", -1)).map(pair -> pair.split("=", 2)).filter(pair -> pair.length == 2)
-        .forEach(pair -> texts.put(pair[0], URLDecoder.decode(pair[1], UTF_8)));
-    return texts;
   }
 }

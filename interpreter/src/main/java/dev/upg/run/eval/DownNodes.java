@@ -110,7 +110,8 @@ public record DownNodes(Frame frame) {
     for (var item : servers) {
       var node = Turn.of(loop, item).orElseThrow().node();
       // Without outliers, all may have failed.
-      frame.ledger().notes().passesAgain(node, !outliers.isEmpty() && !outliers.contains(item) && stateOf(node).hasFailedCheckOf(loop));
+      frame.ledger().notes().passesAgain(node,
+          !outliers.isEmpty() && !outliers.contains(item) && stateOf(node).hasFailedCheckOf(loop));
       if (outliers.contains(item)) {
         failsCheck(new Turn(loop, node));
       } else if (foundDown().contains(node) || (leftDown().contains(node) && !stateOf(node).isInLimit())) {

@@ -35,17 +35,22 @@ public record ListedPorts(CheckedProgram.Group group, Value.NodeRef host, List<L
     return listed;
   }
 
-  private static ListedPorts probe(CheckedProgram.Group group, Value.NodeRef host, Value.Function function, Frame frame) {
+  private static ListedPorts probe(CheckedProgram.Group group, Value.NodeRef host, Value.Function function,
+      Frame frame) {
     try {
-      var ports = Discovery.servers(function, host).stream().map(server -> server.getOrDefault(CheckedProgram.Group.PORT, "")).toList();
+      var ports = Discovery.servers(function, host).stream()
+          .map(server -> server.getOrDefault(CheckedProgram.Group.PORT, "")).toList();
       // Leaving out only the server without a valid port would hide it.
-      boolean isValid = ports.stream().allMatch(port -> port.matches("[1-9]\\d{0,4}")) && ports.stream().distinct().count() == ports.size();
+      boolean isValid = ports.stream().allMatch(port -> port.matches("[1-9]\\d{0,4}"))
+          && ports.stream().distinct().count() == ports.size();
       if (!isValid && ports.size() > 1) {
         return new ListedPorts(group, host, List.of(), Optional.of("`discover` must give each server its own `port`"));
       }
-      return new ListedPorts(group, host, isValid ? ports.stream().map(Long::valueOf).toList() : List.of(), Optional.empty());
+      return new ListedPorts(group, host, isValid ? ports.stream().map(Long::valueOf).toList() : List.of(),
+          Optional.empty());
     } catch (Failure failure) {
-      return new ListedPorts(group, host, List.of(), Optional.of(frame.reporter().hideSecrets(failure.diagnostic().title())));
+      return new ListedPorts(group, host, List.of(),
+          Optional.of(frame.reporter().hideSecrets(failure.diagnostic().title())));
     }
   }
 }

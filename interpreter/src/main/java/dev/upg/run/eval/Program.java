@@ -53,7 +53,8 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
 
   /** Sends every probe that is evaluated, one at a time, as the tests of 0.2.0 list them. */
   public Program withoutSharing() {
-    return new Program(bound, natives, globals, homes, new SideBySide(1, false), changes, checks, earlier, down, doubts);
+    return new Program(bound, natives, globals, homes, new SideBySide(1, false), changes, checks, earlier, down,
+        doubts);
   }
 
   /** Where a failure of the whole run points. */

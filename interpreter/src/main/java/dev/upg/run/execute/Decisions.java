@@ -98,12 +98,14 @@ final class Decisions {
     if (node.isEmpty() || !isOwn(frame) || run.stopping().isStopAsked() || !rebooted.add(node.get())) {
       return false;
     }
-    run.reporter().report(now -> new RunEvent.Said(now, node, "The machine rebooted during the command, which is safe to repeat. Retrying"));
+    run.reporter().report(now -> new RunEvent.Said(now, node,
+        "The machine rebooted during the command, which is safe to repeat. Retrying"));
     return true;
   }
 
   private static boolean isOwn(Frame frame) {
-    return frame.attended() && !frame.looks() && frame.position().recorded() && !frame.shielded() && frame.isInPlaybook();
+    return frame.attended() && !frame.looks() && frame.position().recorded() && !frame.shielded()
+        && frame.isInPlaybook();
   }
 
   private boolean isAsked(Statement statement, Frame frame, Failure failure) {

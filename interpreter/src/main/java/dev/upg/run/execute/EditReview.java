@@ -118,7 +118,9 @@ record EditReview(Frame top, Questions questions, Ledger ledger, History history
     var ofLibrary = open.stream().filter(EditedCommand::isOfLibrary).toList();
     // Until a server is touched, the library stages a corrected release instead of the wrong one.
     boolean restages = onlyPrepare(history.all(Entry.Intent.class));
-    var libraryChoice = ofLibrary.isEmpty() || restages ? Choice.DEFAULT : ask(EditedCommand.libraryQuestion(ofLibrary));
+    var libraryChoice = ofLibrary.isEmpty() || restages
+        ? Choice.DEFAULT
+        : ask(EditedCommand.libraryQuestion(ofLibrary));
     for (var command : commands) {
       var choice = ledger.instructions().edited();
       if (restages && choice == Choice.DEFAULT && command.isOfLibrary()) {

@@ -143,7 +143,8 @@ public final class Run implements Stoppable {
       Discovery.complete(frame, recording.aborting()
           ? Discovery.Mode.KEEP_ONLY
           : ledger.state().hasSent(Place.ROOT) ? Discovery.Mode.KEEP : Discovery.Mode.PROBE).stream()
-          .filter(found -> !found.origin().equals(Discovery.Origin.SERVER)).forEach(found -> say("found on " + found.withRoles()));
+          .filter(found -> !found.origin().equals(Discovery.Origin.SERVER))
+          .forEach(found -> say("found on " + found.withRoles()));
       var interrupted = new InterruptedChanges(run, program, questions, recording.aborting());
       if (recording.instructions().isOnlyHarmful()) {
         new Undo(frame, questions, repeats).leaveHarmful(interrupted);

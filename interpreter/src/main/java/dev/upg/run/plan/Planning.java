@@ -50,7 +50,8 @@ public final class Planning implements Stoppable {
     run.stopping().entered(Thread.currentThread(), false);
     try {
       var top = Globals.firstFrame(Planner.context(program, run, new Foresight()));
-      return program.bound().program().groups().values().stream().flatMap(group -> ListedPorts.of(group, top).stream()).toList();
+      return program.bound().program().groups().values().stream().flatMap(group -> ListedPorts.of(group, top).stream())
+          .toList();
     } catch (Failure | Stopped | Unexpected incomplete) {
       return List.of();
     } finally {

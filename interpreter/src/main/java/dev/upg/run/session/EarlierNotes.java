@@ -43,15 +43,18 @@ public final class EarlierNotes implements Function<String, Stream<Discovery.Ear
   @Override
   public Stream<Discovery.Earlier> apply(String node) {
     var now = RunIdentity.node(identity, node);
-    return runs().filter(run -> RunIdentity.node(run.identity(), node).equals(now)).flatMap(run -> run.notes().stream());
+    return runs().filter(run -> RunIdentity.node(run.identity(), node).equals(now))
+        .flatMap(run -> run.notes().stream());
   }
 
   /** The nodes at the host's address, in the latest run that has discovered one there for this group of the inventory. */
   public List<String> nodesAt(String host, String group) {
     var address = RunIdentity.address(identity, host);
     return runs().flatMap(run -> {
-      var nodes = RunIdentity.nodes(run.identity()).stream().filter(node -> RunIdentity.address(run.identity(), node).equals(address)).toList();
-      boolean isOfGroup = nodes.stream().anyMatch(node -> run.notes().stream().anyMatch(note -> note.isOf(node, group)));
+      var nodes = RunIdentity.nodes(run.identity()).stream()
+          .filter(node -> RunIdentity.address(run.identity(), node).equals(address)).toList();
+      boolean isOfGroup = nodes.stream()
+          .anyMatch(node -> run.notes().stream().anyMatch(note -> note.isOf(node, group)));
       return isOfGroup ? Stream.of(nodes) : Stream.empty();
     }).findFirst().orElse(List.of());
   }

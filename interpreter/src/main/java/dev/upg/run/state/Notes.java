@@ -84,7 +84,8 @@ public final class Notes {
   }
 
   public boolean isStillFailing(String node) {
-    return leader.map(others -> others.isStillFailing(node)).orElse(false) || (failingNodes.contains(node) && !passingAgain.contains(node));
+    return leader.map(others -> others.isStillFailing(node)).orElse(false)
+        || (failingNodes.contains(node) && !passingAgain.contains(node));
   }
 
   public Optional<Moment.Recovery> recovery(String node) {

@@ -22,7 +22,8 @@ final class LaunchTest {
       true, "/home/ops", "", "");
   private static final ShellProfile FISH = new ShellProfile("sh", true, false, ShellProfile.Group.BY_SETSID, true, "",
       "", "");
-  private static final ShellProfile DASH = new ShellProfile("sh", false, true, ShellProfile.Group.GIVEN, true, "", "", "");
+  private static final ShellProfile DASH = new ShellProfile("sh", false, true, ShellProfile.Group.GIVEN, true, "", "",
+      "");
 
   @Test
   void sendsTheCommandByStdinWhenTheLoginShellIsAnother() throws Exception {

@@ -62,7 +62,8 @@ final class DolphindbUpgrade implements AutoCloseable {
 
   /** Runs rollback.upg, from the backups if the archive is empty, and confirms its question. */
   Upgrade.Result rollBack(String version, String archive) throws IOException {
-    return Upgrade.run(cluster, clock, PLAYBOOKS.resolve("rollback.upg"), Map.of("version", version, "archive", archive),
+    return Upgrade.run(cluster, clock, PLAYBOOKS.resolve("rollback.upg"),
+        Map.of("version", version, "archive", archive),
         event -> false, question -> true);
   }
 

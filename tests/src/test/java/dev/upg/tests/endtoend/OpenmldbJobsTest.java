@@ -117,7 +117,8 @@ class OpenmldbJobsTest {
       assertFails(upgrade(cluster, "step \"stop\".*", "", "apiserver-1"), "is running, so nothing was installed");
       assertTrue(cluster.state().servers().stream().allMatch(one -> one.starts() == 1 && one.running()));
 
-      assertFails(upgrade(cluster, "step .*install_title.*", "", "apiserver-1"), "was started: expected version 0.9.2, found 0.8.5");
+      assertFails(upgrade(cluster, "step .*install_title.*", "", "apiserver-1"),
+          "was started: expected version 0.9.2, found 0.8.5");
       assertFails(upgrade(cluster, "step \"start\".*", "", "nameserver-2"), "nameserver on nameserver-2 exited");
       assertTrue(cluster.component("nameserver-1").running());
       assertEquals(Duration.ZERO, cluster.withoutLeader());

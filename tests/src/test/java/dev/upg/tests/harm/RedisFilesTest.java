@@ -32,7 +32,8 @@ class RedisFilesTest {
   @BeforeEach
   void install() throws Exception {
     port = FreePorts.reserve();
-    assumeTrue(shell("mkdir bin live && cp -L \"$(command -v redis-server)\" bin").isEmpty(), "redis-server isn't installed");
+    assumeTrue(shell("mkdir bin live && cp -L \"$(command -v redis-server)\" bin").isEmpty(),
+        "redis-server isn't installed");
     Files.writeString(folder.resolve("hosts.ini"), """
         [servers]
         r ansible_connection=local address=127.0.0.1 port=%1$d sentinel_port=%1$d home='%2$s' start_command=./start
@@ -138,7 +139,8 @@ class RedisFilesTest {
         """);
     assertContains("was not stopped", seen);
     assertFalse(seen.contains("can't t"), seen);
-    assertEquals(List.of(fails, fails), List.of(seen.contains("would reject line"), seen.contains("needs quotes")), seen);
+    assertEquals(List.of(fails, fails), List.of(seen.contains("would reject line"), seen.contains("needs quotes")),
+        seen);
   }
 
   @Test

@@ -43,19 +43,20 @@ class CassandraFilesTest {
   void install() throws IOException {
     StandInServer.install(home, "4.1.7", "service.CassandraDaemon");
     Files.copy(Programs.RESOURCES.resolve("stdlib/cassandra/mixed-4.1.7.txt"), home.resolve("output"));
-    Files.writeString(home.resolve("nodetool"), """
-        echo "$3" >> calls
-        case $3 in
-          version) echo ReleaseVersion: 4.1.7 ;;
-          statusbinary) cat cql 2>/dev/null || echo running ;;
-          statusgossip) echo running ;;
-          statusbackup) cat backup 2>/dev/null || echo not running ;;
-          statushandoff) echo Hinted handoff is running ;;
-          info) echo 'Native Transport active: true'; echo 'Rack : rack1'; echo 'Token : (invoke with -T/--tokens to see all 16 tokens)' ;;
-          tpstats) echo 'ReadStage 0 0'; echo 'Message type' ;;
-          describecluster) cat output ;;
-        esac
-        """);
+    Files.writeString(home.resolve("nodetool"),
+        """
+            echo "$3" >> calls
+            case $3 in
+              version) echo ReleaseVersion: 4.1.7 ;;
+              statusbinary) cat cql 2>/dev/null || echo running ;;
+              statusgossip) echo running ;;
+              statusbackup) cat backup 2>/dev/null || echo not running ;;
+              statushandoff) echo Hinted handoff is running ;;
+              info) echo 'Native Transport active: true'; echo 'Rack : rack1'; echo 'Token : (invoke with -T/--tokens to see all 16 tokens)' ;;
+              tpstats) echo 'ReadStage 0 0'; echo 'Message type' ;;
+              describecluster) cat output ;;
+            esac
+            """);
     shell(
         """
             mkdir -p new/conf new/lib conf conf-5.0.2 lib

@@ -115,7 +115,8 @@ class ContainerTest {
   void aUnitMustGiveItsContainerTimeToStop(String timeout, String stop, String codes) throws IOException {
     node.file("state", RUNNING + "0 Signal={\"StopSignal\":15,\"StopTimeout\":" + timeout + "}");
     node.program("sudo", "echo ' (ALL) NOPASSWD: ALL'");
-    node.program("systemctl", "echo LoadState=loaded; echo MainPID=7; echo 'ExecStop={ argv[]=/usr/bin/" + stop + " ; }'");
+    node.program("systemctl",
+        "echo LoadState=loaded; echo MainPID=7; echo 'ExecStop={ argv[]=/usr/bin/" + stop + " ; }'");
     assertEquals(codes, node.run("say \"${server.with(unit: \"kv\").check_control().map(one -> one.code)}\""));
   }
 

@@ -228,16 +228,17 @@ final class DistributionTest {
   void aTrialSeesTheNewFilesAndInstallsNothing(String manager) throws Exception {
     var repository = running(manager);
     repository.run("publish dep 1-1; publish kv " + NEW + " dep");
-    var said = run(repository, """
-        let release = service.release([server], "newest", packages: ["kv"])
-        server.stage(release)
-        server.require_trial(release, [], trial -> check(trial))
-        probe check(trial: service.Trial) -> list<report.Finding> {
-          say trial.root
-          say trial.execute(["cat"] + ["kv.conf", "dep.conf", "kv-tools.conf"].map(file -> trial.staged(file)))?.lines?.join(", ") ?? ""
-          return trial.check_start(["kv", "--version"])
-        }
-        """);
+    var said = run(repository,
+        """
+            let release = service.release([server], "newest", packages: ["kv"])
+            server.stage(release)
+            server.require_trial(release, [], trial -> check(trial))
+            probe check(trial: service.Trial) -> list<report.Finding> {
+              say trial.root
+              say trial.execute(["cat"] + ["kv.conf", "dep.conf", "kv-tools.conf"].map(file -> trial.staged(file)))?.lines?.join(", ") ?? ""
+              return trial.check_start(["kv", "--version"])
+            }
+            """);
     assertEquals("default of " + NEW + ", default of 1-1, default of " + OLD, said.getLast());
     assertFalse(Files.exists(Path.of(said.getFirst()).getParent()));
     assertEquals("kv=" + OLD + " kv-tools=" + OLD, repository.run("installed"));

@@ -74,7 +74,8 @@ final class InspectTest {
   void severalServersAreNamedByTheirPorts() throws IOException {
     var one = start(program.toString());
     var other = start(program.toString());
-    var seen = assertSays("", "`m1` has 2 servers", "port " + one, "port " + other, "`m1-2 ansible_host=localhost port=…`");
+    var seen = assertSays("", "`m1` has 2 servers", "port " + one, "port " + other,
+        "`m1-2 ansible_host=localhost port=…`");
     assertFalse(seen.contains("is down"), seen);
     assertSays("home=" + program.getParent(), "found on m1: several servers", "port " + one, "Succeeded");
     assertSays("port=" + other, "Succeeded");
@@ -90,7 +91,8 @@ final class InspectTest {
   @Test
   void aReplacedProgramThatWasMountedByItselfHasNoName() throws IOException {
     var link = Files.createSymbolicLink(folder.resolve("inspected"), program);
-    var port = start("unshare", "--mount", "sh", "-c", "mount --bind \"$0\" \"$0\" && exec \"$0\" \"$@\"", link.toString());
+    var port = start("unshare", "--mount", "sh", "-c", "mount --bind \"$0\" \"$0\" && exec \"$0\" \"$@\"",
+        link.toString());
     assumeTrue(port != null, "needs the right to mount");
     Files.delete(program);
     Files.copy(Path.of("/usr/bin/python3"), program);

@@ -122,7 +122,8 @@ class RollingTest extends ToyServers {
         probe has_started(node: Member) -> bool { return _read(node, "stuck") == "" }
         probe fatal_problems(node: Member) -> list<string> { return _read(node, "stuck").lines() }
         action hand_over""");
-    assertEnds(upgrade(INSTALL + "; echo no donor > stuck", "--limit", "b"), FAILED, "b was started, but can't recover: no donor");
+    assertEnds(upgrade(INSTALL + "; echo no donor > stuck", "--limit", "b"), FAILED,
+        "b was started, but can't recover: no donor");
     Files.delete(folder.resolve("b/stuck"));
     assertEnds(session.run("resume"), 0);
   }

@@ -19,13 +19,14 @@ import org.junit.jupiter.api.Test;
 class TrialTest extends ToyServers {
   @BeforeEach
   void declareTheCheck() throws IOException {
-    editModule("action hand_over", """
-        probe check_program(trial: service.Trial) -> list<report.Finding> {
-          let failed = trial.check_start(["tool", "--version"])
-          return if failed.is_empty() then trial.check_configuration(["tool", "--check", trial.staged("fsync")], "unknown") else failed
-        }
+    editModule("action hand_over",
+        """
+            probe check_program(trial: service.Trial) -> list<report.Finding> {
+              let failed = trial.check_start(["tool", "--version"])
+              return if failed.is_empty() then trial.check_configuration(["tool", "--check", trial.staged("fsync")], "unknown") else failed
+            }
 
-        action hand_over""");
+            action hand_over""");
     for (var node : List.of("a", "b", "c")) {
       tool(node, "[ $1 = --version ] || ! grep unknown $2");
     }
@@ -96,7 +97,8 @@ class TrialTest extends ToyServers {
   @Gate
   @Test
   void aPlanStagesNothingAndListsTheUploadOnce() throws IOException {
-    var plan = session.run("plan", "upgrade.upg", "-i", "hosts.ini", "--set", "version=2.0", "--set", "archive=" + archive("exit 1"));
+    var plan = session.run("plan", "upgrade.upg", "-i", "hosts.ini", "--set", "version=2.0", "--set",
+        "archive=" + archive("exit 1"));
     assertEnds(plan, 0, "try the program");
     assertEquals(1, plan.seen().lines().filter(line -> line.contains("send 2.0.tgz")).count(), plan.seen());
     assertFalse(Files.exists(folder.resolve("a/.packages")));
