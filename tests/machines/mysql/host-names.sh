@@ -17,6 +17,8 @@ each is_upgraded mysql-community-server
 
 primary=$(leader)
 printf '%s\n' '[mysqld]' 'max_connections = 77' > limits.cnf
+# Only root can write that file.
+printf '%s\n' '[all:vars]' ansible_become=true >> inventory.ini
 JOB=restart upg 0 run --limit "$primary" --set files=limits.cnf=/etc/mysql/conf.d/limits.cnf --set heal_timeout=3m
 never_says "can't try"
 expect "max_connections on $primary" "$(sql "$primary" 'SELECT @@max_connections')" 77

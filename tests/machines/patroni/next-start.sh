@@ -25,6 +25,8 @@ upg 0 abort --yes
 expect "the servers' processes" "$(processes)" "$before"
 
 echo 'work_mem = 5MB' > edit.conf
+# The SSH user can't write that file.
+printf '%s\n' '[all:vars]' ansible_become=true >> inventory.ini
 JOB=restart upg 0 run --limit "$replica" --set files=edit.conf=$conf/conf.d/edit.conf
 never_says "can't try"
 expect "work_mem on $replica" "$(sql "$replica" 'show work_mem')" 5MB
