@@ -80,7 +80,7 @@ final class ResumeStart {
     var history = ledger.history();
     return history.isLeftAfter(gate)
         ? ledger.state().isAllDoneBut(gate.itemName().orElse(""))
-        : gate.branch().isItem() && !history.isDone(gate.branch()) || ledger.state().isAllDoneBut("");
+        : (gate.branch().isItem() && !history.isDone(gate.branch())) || ledger.state().isAllDoneBut("");
   }
 
   /** Whether an edit has added a change to a finished item around a check. The way back to the check would run it. */
