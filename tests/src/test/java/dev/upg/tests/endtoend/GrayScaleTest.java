@@ -41,7 +41,7 @@ class GrayScaleTest {
     upgrade = new DolphindbUpgrade();
     limited = upgrade.run("upgrade.upg", Map.of(), "host-1");
     afterLimited = upgrade.now();
-    back = upgrade.rollBack("2.00.7.4");
+    back = upgrade.rollBack("2.00.7.4", "");
     afterBack = upgrade.now();
     whole = upgrade.run("upgrade.upg", Map.of());
     afterWhole = upgrade.now();
