@@ -92,6 +92,34 @@ class ScratchDirectoriesTest {
     assertFalse(Files.exists(home.resolve("called")));
   }
 
+  @Test
+  void opensearchRemovesOnlyItsLinkToTheConfiguration() throws IOException {
+    checkOpensearch("mkdir 'scratch/a b' && echo \"$PWD/scratch/a b\"");
+    assertTrue(Files.deleteIfExists(home.resolve("called")));
+    assertEquals(List.of(), LibraryScript.names(home.resolve("scratch")));
+    checkOpensearch("echo '" + snapshots + "'; exit 1");
+    assertFalse(Files.exists(home.resolve("called")));
+    assertDataIsKept();
+  }
+
+  private void checkOpensearch(String mktemp) throws IOException {
+    LibraryScript.program(home.resolve("bin/mktemp"), mktemp);
+    LibraryScript.program(home.resolve("bin/java"), "[ \"$2\" = -version ] || exec etcdutl");
+    var entry = """
+        probe attempt(node: Member) {
+          let trial = service.Trial(service.Service(node, "OpenSearch", node.home, []), service.Release(version("2")))
+          let found = _check_syntax(node, trial, "${node.home}/bin/java", [])
+        }
+        """;
+    LibraryScript.program(home.resolve("bin/sh"), "PATH=$PWD/bin:$PATH exec /bin/sh \"$@\"");
+    new LibraryScript("opensearch/trial.upg", entry, "# try the staged program").run(home, """
+        playbook "Scratch"
+        use opensearch
+        inventory { group host: opensearch.Member { nodes 1; port: int = 0; config: path = "data/member/snap/1.snap" } }
+        opensearch.attempt(host[0])
+        """, ":");
+  }
+
   private void assertDataIsKept() throws IOException {
     assertEquals(List.of("1.snap", "db.tmp.1"), LibraryScript.names(snapshots));
     assertEquals("rows", Files.readString(snapshots.resolve("1.snap")));
