@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.upg.cli.Session;
+import dev.upg.clusters.script.ScriptFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,8 @@ final class InspectTest {
   @BeforeEach
   void install() throws IOException {
     program = Files.createDirectory(folder.resolve("home")).resolve("inspected");
-    Files.copy(Path.of("/usr/bin/python3"), program);
+    // A file that this process writes stays open in other tests' new children for a moment, and can't be executed meanwhile.
+    ScriptFiles.run("cp", "/usr/bin/python3", program.toString());
     Files.writeString(folder.resolve("a.upg"), PLAYBOOK.replace("MARK", folder.getFileName().toString()));
   }
 
@@ -95,7 +97,7 @@ final class InspectTest {
         link.toString());
     assumeTrue(port != null, "needs the right to mount");
     Files.delete(program);
-    Files.copy(Path.of("/usr/bin/python3"), program);
+    ScriptFiles.run("cp", "/usr/bin/python3", program.toString());
     assertSays("", "1 in " + program.getParent());
   }
 }

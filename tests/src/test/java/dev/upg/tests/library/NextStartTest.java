@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.clusters.script.ScriptFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ class NextStartTest {
     write("start", "./kv $(cat options)\n");
     write("options", "--force\n");
     write("new", "--quota 1\n");
-    Files.copy(Path.of("/bin/sh"), home.resolve("kv")).toFile().setExecutable(true);
+    ScriptFiles.run("cp", "/bin/sh", home.resolve("kv").toString());
     var server = new ProcessBuilder("./kv", "-c", "echo; read line", "kv", "--force", "--seed=a")
         .directory(home.toFile()).start();
     try {

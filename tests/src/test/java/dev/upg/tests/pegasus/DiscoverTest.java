@@ -3,6 +3,7 @@ package dev.upg.tests.pegasus;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.cli.Session;
+import dev.upg.clusters.script.ScriptFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +35,9 @@ final class DiscoverTest {
     var bin = Files.createDirectories(folder.resolve("meta/bin"));
     var tools = Files.createDirectories(folder.resolve("pegasus-tools-2.5.0"));
     assertTrue(Files.createFile(tools.resolve("run.sh")).toFile().setExecutable(true));
-    var program = Files.writeString(bin.resolve("pegasus_server"), SERVER.replace("VERSION", version));
-    assertTrue(program.toFile().setExecutable(true));
+    var program = bin.resolve("pegasus_server");
+    var source = Files.writeString(folder.resolve("source"), SERVER.replace("VERSION", version));
+    ScriptFiles.run("install", source.toString(), program.toString());
     Files.writeString(bin.resolve("config.ini"), """
         [apps.meta]
           ports = 1

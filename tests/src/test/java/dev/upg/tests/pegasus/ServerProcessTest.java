@@ -2,17 +2,18 @@ package dev.upg.tests.pegasus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.clusters.script.ScriptFiles;
 import dev.upg.tests.library.LocalRun;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 
 /** Module {@code pegasus_server} with real processes and addresses of this machine. */
 @Timeout(60)
@@ -31,8 +32,9 @@ class ServerProcessTest {
 
   @Test
   void seesWhoKeepsAProcessRunning() throws IOException {
-    var supervisor = Files.writeString(folder.resolve("supervisord"), "#!/bin/sh\nsleep 60 &\necho $!\nwait\n");
-    supervisor.toFile().setExecutable(true);
+    var supervisor = folder.resolve("supervisord");
+    var source = Files.writeString(folder.resolve("source"), "#!/bin/sh\nsleep 60 &\necho $!\nwait\n");
+    ScriptFiles.run("install", source.toString(), supervisor.toString());
     var process = new ProcessBuilder(supervisor.toString()).redirectError(Redirect.DISCARD).start();
     try (var lines = process.inputReader()) {
       var child = lines.readLine();
