@@ -98,6 +98,16 @@ final class RollbackCommandTest extends WithUpgradedStore {
   }
 
   @Test
+  void theAdviceOfARefusalKeepsTheOverrides() throws IOException {
+    var run = failAt("kv-1", "");
+    var playbook = root.resolve("rollback.upg");
+    Files.writeString(playbook, Files.readString(playbook).replace("kv.roll(",
+        "require servers.is_empty() else \"Not now\"\nconfirm back: \"Return?\"\nkv.roll("));
+    var options = " --give-up kv-3 --reason burnt --approve back --yes";
+    assertEnds(session.run(("rollback" + options).split(" ", -1)), 2, "upg rollback " + run + options);
+  }
+
+  @Test
   void theFailurePromptOffersIt() throws IOException {
     store.touch("kv-1/broken-2.0");
     var result = session.answering("rollback", "y").run(UPGRADE.split(" "));

@@ -210,7 +210,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
     }
     var again = options.practice().isPresent()
         ? ClusterStatus.Command.AGAIN.text()
-        : request.command(run.record(), own.get().program());
+        : request.command(run, own.get().program());
     var notStarted = "The rollback was not started. Fix the cause, then: " + again;
     // A program that reads events gets no plan, and resumes a rollback whose preflight has failed.
     boolean isForPeople = options.policy().format() == RunOptions.Format.text;

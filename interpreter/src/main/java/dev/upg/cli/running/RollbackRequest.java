@@ -3,11 +3,12 @@ package dev.upg.cli.running;
 import dev.upg.cli.options.RunPolicy;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.run.bind.Acceptances;
-import dev.upg.run.history.RunRecord;
 import dev.upg.run.history.WayBack;
+import dev.upg.run.session.Continuation;
 import dev.upg.run.session.VersionHistory;
 import dev.upg.transport.host.ShellQuote;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,8 +25,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public record RollbackRequest(Map<String, String> settings, List<String> limit, Optional<String> goal, RunPolicy policy,
     AtomicBoolean isConfirmed) {
   /** The command that asks for the same again, without secrets. */
-  String command(RunRecord run, CheckedProgram rollback) {
-    var words = new ArrayList<>(List.of(run.command("rollback")));
+  String command(Continuation run, CheckedProgram rollback) {
+    var words = new ArrayList<>(List.of(run.record().command("rollback")));
     goal.ifPresent(version -> words.add("--to " + ShellQuote.word(version)));
     if (!limit.isEmpty()) {
       words.add("--limit " + ShellQuote.word(String.join(",", limit)));
@@ -37,6 +38,12 @@ public record RollbackRequest(Map<String, String> settings, List<String> limit, 
         words.add("--set " + name + "=" + ShellQuote.word(text));
       }
     });
+    var givenUp = run.instructions().givenUp();
+    if (!givenUp.isEmpty()) {
+      words.add("--give-up " + ShellQuote.word(String.join(",", givenUp.keySet())));
+      words.add("--reason " + ShellQuote.word(String.join("; ", new LinkedHashSet<>(givenUp.values()))));
+    }
+    policy.approved().forEach(name -> words.add("--approve " + ShellQuote.word(name)));
     if (policy.yes()) {
       words.add("--yes");
     }
