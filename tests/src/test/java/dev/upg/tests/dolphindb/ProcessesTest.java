@@ -124,6 +124,32 @@ class ProcessesTest {
     }
   }
 
+  /** {@code test} is the exit status of the check for a link in the working directory. */
+  @ParameterizedTest
+  @CsvSource({"/opt/server/dolphindb, /opt/server/clusterDemo, , /opt/server", "/opt/server/dolphindb, /, , /opt/server",
+      "/opt/server/dolphindb, /data, 1, /opt/server", "/opt/3.00/dolphindb, /opt/server, 0, /opt/server",
+      "/opt/ddb-3.00, /data, 1, none"})
+  void homeIsWhereTheProgramOrItsLinkIs(String program, String directory, Integer test, String expected)
+      throws IOException {
+    Files.writeString(home.resolve("preamble.txt"), """
+        playbook "Home"
+        use dolphindb
+        inventory { group host { nodes 1 } }
+        """);
+    Files.writeString(home.resolve("hosts.ini"), "[host]\nhost-1\n");
+    var file = Files.writeString(home.resolve("home.case"), """
+        run dolphindb.discover(host[0])["home"] ?? "none"
+        value %s
+        on host-1: -mode controller
+          out process 4711
+          out program %s
+          out directory %s
+        on host-1: -mode agent
+        %s
+        """.formatted(expected, program, directory, test == null ? "" : "on host-1: test -f\n  exit " + test));
+    assertEquals(List.of(), CaseRun.problems(CaseFile.read(file)));
+  }
+
   /** The wait has eleven checks, and its failure asks once more for the process IDs. */
   @ParameterizedTest
   @CsvSource({"10, '', ''", "11, '', ''", "11, out 4712 1, fails run `kill -TERM 4712` there"})
