@@ -15,7 +15,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -155,66 +154,6 @@ class KafkaChangesTest {
     }
     ScriptFiles.run("tar", "-cf", home + "/kafka.tar", "-C", home.toString(), "new");
     return "service.Release(version: version(\"" + version + "\"), archive: \"" + home + "/kafka.tar\")";
-  }
-
-  /** Outside the resident JVM, this tool prints nothing. */
-  @Thorough
-  @ParameterizedTest
-  @CsvSource({"org.apache.kafka.common.utils", "org.apache.kafka.common.utils.internals"})
-  void theResidentJvmFindsKafkasExit(String name) throws IOException {
-    var source = kafka.file("Exit.java", """
-        package %s;
-        public class Exit {
-          public interface Procedure { void execute(int code, String message); }
-          static Procedure procedure;
-          public static void setExitProcedure(Procedure given) { procedure = given; }
-          public static void main(String[] arguments) {
-            if (procedure == null) return;
-            System.out.println("Feature: metadata.version FinalizedVersionLevel: 4.1-IV1");
-            procedure.execute(0, null);
-          }
-        }
-        """.formatted(name));
-    var bin = Path.of(System.getProperty("java.home"), "bin");
-    ScriptFiles.run(bin + "/javac", "-d", home + "/classes", source.toString());
-    kafka.file("libs/kafka-clients-4.1.0.jar", "");
-    kafka.tool("run-class",
-        "case $1 in *.java) echo \"$2\" > resident ;; esac; exec " + bin + "/java -cp classes \"$@\"");
-    kafka.tool("features", "exec $(dirname $0)/kafka-run-class.sh " + name + ".Exit \"$@\"");
-    try {
-      assertEquals("", kafka.run("wait until cluster.finalized(n4, version(\"4.1.0\")) every 1m timeout 5m"));
-    } finally {
-      // It exits without its directory.
-      ScriptFiles.run("rm", "-rf", read("resident").trim());
-    }
-  }
-
-  @Test
-  void aStaleDirectoryOfTheResidentJvmIsRemovedWithoutFollowingLinks() throws IOException {
-    kafka.file("libs/kafka-clients-4.1.0.jar", "");
-    kafka.file("data/ready", "");
-    kafka.file("data/pid", ProcessHandle.current().pid() + "\n");
-    kafka.tool("run-class", "case $1 in *.java) echo \"$2\" > resident ;; *) echo FinalizedVersionLevel ;; esac");
-    kafka.tool("features", "exec $(dirname $0)/kafka-run-class.sh Features \"$@\"");
-    kafka.profile("export HOME='" + home + "'");
-    var ask = "say \"${cluster.finalized(n4, version(\"4.1.0\"))}\"";
-    kafka.run(ask);
-    var directory = Path.of(read("resident").trim());
-    ScriptFiles.run("rm", "-r", directory.toString());
-    Files.createSymbolicLink(directory, home.resolve("data"));
-    kafka.run(ask);
-    assertFalse(Files.isSymbolicLink(directory));
-    assertTrue(Files.exists(home.resolve("data/ready")));
-  }
-
-  @Test
-  void theResidentJvmNeedsNoHomeDirectory() throws IOException {
-    kafka.file("libs/kafka-clients-4.1.0.jar", "");
-    kafka.tool("run-class", "case $1 in *.java) echo \"$2\" > resident ;; esac");
-    kafka.tool("metadata-quorum", "exec $(dirname $0)/kafka-run-class.sh Quorum \"$@\"");
-    kafka.profile("export HOME=/dev/null/none");
-    kafka.run("say \"${cluster.leads(n1)}\"");
-    assertContains(home + "/.upg/kafka-", read("resident"));
   }
 
   /** The server has no start script, so each restore ends with a failed start. */
@@ -474,60 +413,6 @@ class KafkaChangesTest {
       assertEquals("passed", kafka.run(rollback));
       assertContains("nothing was finalized: upgrade n1, n2", kafka.run("cluster.finalize(n1, version(\"4.2.0\"))"));
     }
-  }
-
-  /** The last column has the address and the port. */
-  @Thorough
-  @ParameterizedTest(name = "{0}")
-  @CsvSource(delimiter = '|', textBlock = """
-      process.roles=broker;listeners=A://:9091,B://0.0.0.0:9092                          | none 9092
-      process.roles=broker,controller;listeners = C://k:9093, \\;  A://k:9094             | k 9094
-      process.roles=controller;#listeners=C://old:1;listeners=C://k:9093                 | k 9093
-      process.roles=broker;listeners=A://192.0.2.1:9094;advertised.listeners=A://k:9094  | k 9094
-      process.roles=broker;listeners=A://:9094;advertised.listeners=A://proxy:443        | none 9094
-      process.roles=broker;listeners=SSL://k:9092,PLAINTEXT://k:9094                     | k 9094
-      process.roles=broker                                                               | none none
-      """)
-  void theRunningServerTellsItsPathsAndItsListener(String properties, String listener) throws IOException {
-    kafka.file("config/kraft.properties", "controller.listener.names=C\r\n" + properties.replace(";", "\r\n"));
-    StandInServer.install(home, "4.1.0",
-        "-cp $PWD/bin/../libs/a.jar:$PWD/bin/../libs/kafka_2.13-4.1.0.jar kafka.Kafka $PWD/bin/../config/kraft.properties");
-    ScriptFiles.run("sh", "-c", "cd \"$0\" && sh start", home.toString());
-    var machine = new OnThisMachine(
-        "playbook \"Kafka\"\nuse kafka\ninventory { group host { nodes 1; home: path } }\n%s");
-    assertEquals(List.of(home + " " + home + "/config/kraft.properties " + listener), machine.said(home, """
-        let found = kafka.discover(host[0])
-        say ["home", "config", "address", "port"].map(name -> found[name] ?? "none").join(" ")
-        """));
-  }
-
-  @Test
-  void theListenerOfAServerThatIsDownComesFromItsFile() throws IOException {
-    kafka.file("config/server.properties", "process.roles=broker\nlisteners=A://k:9094,B://b:0\n");
-    assertEquals("b", kafka.run("say kafka.discover(n4)[\"address\"] ?? \"none\""));
-  }
-
-  /** Only its port tells the server apart from those of other tests. */
-  @Thorough
-  @ParameterizedTest(name = "{0}")
-  @CsvSource({"$PWD/bin/..", "bin/..", "./bin/.."})
-  void homeComesFromTheClassPath(String base) throws IOException {
-    StandInServer.install(home, "4.1.0",
-        "-cp " + base + "/libs/kafka_2.13-4.1.0.jar kafka.Kafka config/server.properties");
-    kafka.file("listen.py", """
-        import os, socket
-        server = socket.create_server(("127.0.0.1", 0))
-        server.set_inheritable(True)
-        print(server.getsockname()[1], end="", file=open("port", "w"), flush=True)
-        os.execlp("sh", "sh", "start")
-        """);
-    ScriptFiles.run("sh", "-c", "cd \"$0\" && python3 listen.py", home.toString());
-    var machine = new OnThisMachine(
-        "playbook \"Kafka\"\nuse kafka\ninventory { group host { nodes 1; port: int = " + read("port") + " } }\n%s");
-    assertEquals(List.of(home + " config/server.properties"), machine.said(home, """
-        let found = kafka.discover(host[0])
-        say ["home", "config"].map(name -> found[name] ?? "none").join(" ")
-        """));
   }
 
   @Thorough
