@@ -2,9 +2,13 @@ package dev.upg.tests.dolphindb;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Thorough;
 import dev.upg.cli.Session;
+import dev.upg.clusters.script.ScriptFiles;
+import dev.upg.tests.library.LocalRepository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +17,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The real loader on a package whose binary is {@code true}, with one name in it changed. */
 final class LibrariesTest {
@@ -53,6 +59,37 @@ final class LibrariesTest {
   void aNewerCLibraryIsNamed() throws IOException {
     var seen = check("GLIBC_2.", "GLIBC_9.").seen();
     assertTrue(seen.contains("needs GLIBC_9."), seen);
+  }
+
+  @Thorough
+  @ParameterizedTest
+  @CsvSource({"libq.so.6, dolphindb 3.00.2 needs libq.so.6", "libc.so.6, passed"})
+  void aPackageIsCheckedWithoutInstallingIt(String library, String outcome) throws Exception {
+    var repository = LocalRepository.create("apt", home);
+    repository.run("""
+        mkdir -p "payload$root/home"
+        cp /bin/true "payload$root/home/dolphindb"
+        publish server 3.00.1-1; add server
+        sed -i 's/libc[.]so[.]6/%s/' "payload$root/home/dolphindb"
+        publish server 3.00.2-1; apt-get update""".formatted(library));
+    var inventory = Files.writeString(home.resolve("hosts.ini"),
+        "[host]\n" + home.getFileName() + " ansible_connection=local home=" + home + "/home\n");
+    var seen = String.join("\n", repository.play(inventory, """
+        playbook "Libraries"
+        use dolphindb
+        use service
+        inventory { group host: dolphindb.Installation { nodes 1 } }
+        %s
+        """, """
+        let target = service.Upgrade("3.00.2", packages: ["server"])
+        dolphindb.send_files(host, dolphindb.upgrade_to(host, target, service.Pace(), dolphindb.Timing(), dolphindb.Plugins()), [])
+        say "passed"
+        """));
+    // A failed trial leaves it.
+    ScriptFiles.run("rm", "-rf", "/var/lib/upg-trial." + home.getFileName());
+    assertTrue(seen.contains(outcome), seen);
+    assertFalse(seen.contains("can't"), seen);
+    assertEquals("server=3.00.1-1", repository.run("installed"));
   }
 
   @Test

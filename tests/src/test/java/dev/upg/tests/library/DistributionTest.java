@@ -5,17 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
-import dev.upg.run.builtin.Natives;
-import dev.upg.run.clock.Clock;
-import dev.upg.transport.ssh.MachineConnector;
-import dev.upg.transport.ssh.SshOptions;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -228,6 +223,8 @@ final class DistributionTest {
   void aTrialSeesTheNewFilesAndInstallsNothing(String manager) throws Exception {
     var repository = running(manager);
     repository.run("publish dep 1-1; publish kv " + NEW + " dep");
+    // A link in place of the trial's directory must not be followed.
+    repository.run("rm -rf /var/lib/upg-trial.host-1; ln -s \"$root/home\" /var/lib/upg-trial.host-1");
     var said = run(repository,
         """
             let release = service.release([server], "newest", packages: ["kv"])
@@ -266,15 +263,9 @@ final class DistributionTest {
         "let release = service.release([server], \"" + version + "\", packages: [\"kv\"])\n" + UPGRADE);
   }
 
-  /** What the statements say, or else how they fail. */
   private List<String> run(LocalRepository repository, String statements) throws IOException {
     var inventory = Files.writeString(root.resolve("hosts.ini"),
         "[host]\nhost-1 ansible_connection=local home='" + root.resolve("home") + "'\n");
-    var program = new LibraryCase(inventory, PLAYBOOK).compile(statements).program().orElseThrow();
-    try (var connector = new PreludeConnector(new MachineConnector(SshOptions.ofUser()), repository.prelude(), "")) {
-      var outcome = LibraryCase.run(LibraryCase.bind(program, inventory, Map.of()), Natives.all(), connector,
-          Clock.leaping());
-      return outcome.failed().isEmpty() ? outcome.said() : outcome.failed();
-    }
+    return repository.play(inventory, PLAYBOOK, statements);
   }
 }

@@ -3,11 +3,17 @@ package dev.upg.tests.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.upg.run.builtin.Natives;
+import dev.upg.run.clock.Clock;
 import dev.upg.transport.host.ShellQuote;
+import dev.upg.transport.ssh.MachineConnector;
+import dev.upg.transport.ssh.SshOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 
 /** Real apt or dnf, with a database, a repository and installed files below one directory. The script {@code packages/MANAGER.sh} builds them. */
 public record LocalRepository(String manager, Path root) {
@@ -35,5 +41,15 @@ public record LocalRepository(String manager, Path root) {
     var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, process.waitFor(), output);
     return output.strip();
+  }
+
+  /** Runs statements at the {@code %s} of a playbook with this package manager. Returns what they say, or else how they fail. */
+  public List<String> play(Path inventory, String playbook, String statements) throws IOException {
+    var program = new LibraryCase(inventory, playbook).compile(statements).program().orElseThrow();
+    try (var connector = new PreludeConnector(new MachineConnector(SshOptions.ofUser()), prelude(), "")) {
+      var outcome = LibraryCase.run(LibraryCase.bind(program, inventory, Map.of()), Natives.all(), connector,
+          Clock.leaping());
+      return outcome.failed().isEmpty() ? outcome.said() : outcome.failed();
+    }
   }
 }
