@@ -16,7 +16,7 @@ on m3 sed -i 1d "$CONFIG"
 upg 0 abort --yes
 
 on m3 chown root: /opt/kafka/config/jaas.conf
-JOB=restart refuses "m3: its next start can't read /opt/kafka/config/jaas.conf: Permission denied" --limit m3
+JOB=restart refuses "m3: the next start of Kafka needs /opt/kafka/config/jaas.conf, which the user kafka can't read" --limit m3
 on m3 chown kafka: /opt/kafka/config/jaas.conf
 expect "the servers' processes" "$(processes)" "$before"
 

@@ -317,7 +317,7 @@ class KafkaChangesTest {
       error=Found problem:  /data is not formatted.     |                      | a=b    | can't use its log directories: /data is not
       error=Unrecognized VM option UseConcMarkSweepGC   |                      | a=b    | doesn't run: Unrecognized VM option
       node.id=5                                         |                      | a=b    | node.id=5, but its data is that of node.id=4
-      listeners=SSL://:1;ssl.keystore.location=/gone    |                      | a=b    | can't read /gone: No such file
+      listeners=SSL://:1;ssl.keystore.location=/gone    |                      | a=b    | needs /gone, which is missing
       listeners=PLAINTEXT://:1;ssl.keystore.location=/a |                      | a=b    | passed
       """)
   void theNextConfigurationIsTriedBeforeTheFirstStop(String properties, String options, String change, String outcome)
