@@ -80,11 +80,12 @@ final class LibrariesTest {
         use service
         inventory { group host: dolphindb.Installation { nodes 1 } }
         %s
-        """, """
-        let target = service.Upgrade("3.00.2", packages: ["server"])
-        dolphindb.send_files(host, dolphindb.upgrade_to(host, target, service.Pace(), dolphindb.Timing(), dolphindb.Plugins()), [])
-        say "passed"
-        """));
+        """,
+        """
+            let target = service.Upgrade("3.00.2", packages: ["server"])
+            dolphindb.send_files(host, dolphindb.upgrade_to(host, target, service.Pace(), dolphindb.Timing(), dolphindb.Plugins()), [])
+            say "passed"
+            """));
     // A failed trial leaves it.
     ScriptFiles.run("rm", "-rf", "/var/lib/upg-trial." + home.getFileName());
     assertTrue(seen.contains(outcome), seen);

@@ -126,7 +126,8 @@ class ProcessesTest {
 
   /** {@code test} is the exit status of the check for a link in the working directory. */
   @ParameterizedTest
-  @CsvSource({"/opt/server/dolphindb, /opt/server/clusterDemo, , /opt/server", "/opt/server/dolphindb, /, , /opt/server",
+  @CsvSource({"/opt/server/dolphindb, /opt/server/clusterDemo, , /opt/server",
+      "/opt/server/dolphindb, /, , /opt/server",
       "/opt/server/dolphindb, /data, 1, /opt/server", "/opt/3.00/dolphindb, /opt/server, 0, /opt/server",
       "/opt/ddb-3.00, /data, 1, none"})
   void homeIsWhereTheProgramOrItsLinkIs(String program, String directory, Integer test, String expected)

@@ -72,7 +72,8 @@ class KafkaDiscoveryTest {
         """);
     ScriptFiles.run("sh", "-c", "cd \"$0\" && python3 listen.py", home.toString());
     var machine = new OnThisMachine(
-        "playbook \"Kafka\"\nuse kafka\ninventory { group host { nodes 1; port: int = " + Files.readString(home.resolve("port")) + " } }\n%s");
+        "playbook \"Kafka\"\nuse kafka\ninventory { group host { nodes 1; port: int = "
+            + Files.readString(home.resolve("port")) + " } }\n%s");
     assertEquals(List.of(home + " config/server.properties"), machine.said(home, """
         let found = kafka.discover(host[0])
         say ["home", "config"].map(name -> found[name] ?? "none").join(" ")

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-
 /** Module {@code pegasus_server} with real processes and addresses of this machine. */
 @Timeout(60)
 class ServerProcessTest {
