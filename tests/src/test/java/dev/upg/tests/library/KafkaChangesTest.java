@@ -350,8 +350,8 @@ class KafkaChangesTest {
   @Thorough
   @Test
   void aBrokerMustBeAbleToHandOver() throws IOException {
-    kafka.prints("configs",
-        "All configs for broker 5 are:\n  controlled.shutdown.enable=false sensitive=false synonyms={}\n");
+    kafka.prints("configs", recorded("configs-excerpt-3.9.1").replace("broker 5 are:\n",
+        "broker 5 are:\n  controlled.shutdown.enable=false sensitive=false synonyms={}\n"));
     try (var port = start("", "")) {
       assertEquals("n5: runs with controlled.shutdown.enable=false",
           kafka.findings("cluster.findings()").replaceAll(", so .*", ""), port::toString);
