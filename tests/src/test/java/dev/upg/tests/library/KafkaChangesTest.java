@@ -198,6 +198,9 @@ class KafkaChangesTest {
   }
 
   private ServerSocket start(String version, String environment, String options) throws IOException {
+    // The preflight compares the file with what the recorded brokers report.
+    kafka.file("config/server.properties",
+        "log.dirs=/var/lib/kafka\nmin.insync.replicas=2\n" + read("config/server.properties"));
     StandInServer.install(home, version,
         options + " libs/kafka_2.13-" + version + ".jar kafka.Kafka config/server.properties");
     var port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -442,10 +445,10 @@ class KafkaChangesTest {
   @Thorough
   @Test
   void brokersReportTheirOwnSettingsAndControllersThoseInTheirFile() throws IOException {
-    kafka.file("config/server.properties", "min.insync.replicas : 7\nssl.key.password=x\n");
     kafka.prints("configs",
         recorded("configs-excerpt-3.9.1").replaceFirst("replicas=2", "replicas=3") + "  min.insync.replicas=9\n");
     try (var port = start("", "")) {
+      kafka.file("config/server.properties", "min.insync.replicas : 7\nssl.key.password=x\n");
       assertEquals("n4=3; n5=2; n6=2; n1=7; n2=7; n3=7",
           kafka.findings(
               "cluster.settings().where(one -> one.name matches \"insync|password|jaas\").map(one -> \"${one.owner}=${one.value}\")"),
