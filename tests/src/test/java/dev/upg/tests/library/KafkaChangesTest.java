@@ -277,7 +277,8 @@ class KafkaChangesTest {
     try (var port = start("", "")) {
       kafka.inventory("port=" + port.getLocalPort() + "\nstart_command=sh start " + (options == null ? "" : options));
       var found = kafka.findings("cluster.findings()");
-      assertTrue(refusal == null ? found.isEmpty() : found.contains(refusal) && !found.contains("n4"), found);
+      assertTrue(refusal == null ? found.isEmpty() : found.contains(refusal), found);
+      assertFalse(found.contains("n4: the next start"), found);
     }
   }
 
