@@ -40,7 +40,7 @@ final class ChangedPartsTest {
       LIBRARY + "rolling/steps.upg | long:FailedProbesTest",
       "playbooks/kafka/practice/start | servers:kafka/way-back rehearsals:kafka/upgrade.upg",
       "interpreter/clusters/src/main/java/dev/upg/clusters/pegasus/model/Leader.java | rehearsals:pegasus/upgrade.upg",
-      "tests/machines/network.sh | machines:etcd/rollback"})
+      "tests/machines/network.sh | machines:etcd/login"})
   void aChangeGetsItsMostLikelyJobsWithinHalfAnHour(String path, String expected) throws Exception {
     var picked = picked(path);
     assertTrue(picked.keySet().containsAll(List.of(expected.split(" ", -1))), picked::toString);
