@@ -53,9 +53,7 @@ END
   on "$1" systemctl -q enable --now kafka
 }
 
-inventory() {
-  printf '%s\n' '[kafka]' "$(hosts)" '[kafka:vars]' client_config=config/admin.properties ansible_become=true ansible_become_user=kafka
-}
+inventory() { printf '%s\n' '[kafka]' "$(hosts)"; }
 
 # runs NODE VERSION
 runs() { on "$1" grep -qF "/kafka_2.13-$2.jar" "/proc/$(server_pid "$1")/cmdline" || fail "$1 doesn't run $2"; }

@@ -1,11 +1,12 @@
 # shellcheck shell=bash
-# The inventory has only the host names, the login and Kafka's user. Check, plan, a failed start and its rollback, the upgrade, a restart.
+# The inventory has only the host names. Check, plan, a failed start and its rollback, the upgrade, a restart.
 
 upgrade=(--set "version=$NEW" --set "archive=$(archive "$NEW")" --set heal_timeout=3m)
 
 JOB=check upg 0 run
 upg 0 plan "${upgrade[@]}"
 says "found on m1, m2, m3: home=/opt/kafka port=9092 config=$CONFIG unit=kafka"
+says 'broker_login=SASL_PLAINTEXT jaas_config=/opt/kafka/config/jaas.conf become=kafka'
 
 broken=$(followers | sed -n 1p)
 override "$broken" kafka "ExecStartPre=rm -f /opt/kafka/libs/kafka-raft-$NEW.jar"

@@ -2,7 +2,7 @@
 # What a restart would change or fail on is refused while all servers are up. A login that the other brokers reject ends the wait early.
 
 before=$(processes)
-with_inventory /become/d refuses 'ansible_become=true ansible_become_user=kafka' --set "version=$NEW"
+JOB=check with_inventory '/^m[0-9]/s,$, client_config=config/admin.properties,' upg 0 run
 
 on m3 sed -i /^min.insync.replicas/d "$CONFIG"
 JOB=restart refuses 'm3: a restart would change min.insync.replicas from 2 to 1'

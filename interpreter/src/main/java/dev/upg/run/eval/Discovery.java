@@ -84,6 +84,8 @@ public final class Discovery {
 
   /** Who runs the server. A plan shows it, although it is no variable. */
   private static final String USER = "user";
+  /** Who runs the node's commands, unless the inventory says that. It is no variable either. */
+  static final String BECOME = "become";
   /** What the function has read instead of a process. */
   private static final String SOURCE = "source";
   /** The names of the values that the function has only guessed. */
@@ -338,6 +340,10 @@ public final class Discovery {
         frame.program().doubts().addGuess(node.name(), name, value);
       }
     });
+    var become = texts.get(BECOME);
+    if (become != null && node.become().isEmpty() && !group.type().variables().containsKey(BECOME)) {
+      values.put(BECOME, Value.text(become));
+    }
     found.put(node, values);
     return values;
   }

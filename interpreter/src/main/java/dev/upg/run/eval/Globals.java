@@ -45,7 +45,10 @@ public final class Globals {
               ? orDefault(known.get(name), group.defaultOf(name), frame)
               : Value.NONE));
       values.values().forEach(frame.reporter()::keepSecrets);
-      return new Value.NodeRef(node.name(), node.host(), node.become(), values);
+      var become = !values.containsKey(Discovery.BECOME) && known.get(Discovery.BECOME) instanceof Value.Str(var user)
+          ? Optional.of(user)
+          : node.become();
+      return new Value.NodeRef(node.name(), node.host(), become, values);
     }).toList()));
   }
 

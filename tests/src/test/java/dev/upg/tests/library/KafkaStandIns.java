@@ -25,7 +25,7 @@ final class KafkaStandIns {
       inventory {
         group all {
           nodes 6; home: path; port: int; address: string?; config: path = "config/server.properties"; client_config: path?
-          unit: string?; start_command: string?; stop_command: string?; log: path?
+          unit: string?; start_command: string?; stop_command: string?; log: path?; broker_login: string?; jaas_config: path?
         }
       }
       fun repair(down: list<node>) -> service.Rollout { return service.Rollout(service.Release(version("4.1.0")), down, 1s) }
