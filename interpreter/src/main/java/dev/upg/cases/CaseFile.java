@@ -3,6 +3,7 @@ package dev.upg.cases;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.source.FileErrors;
 
+import dev.upg.language.value.Value;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -76,7 +77,7 @@ public record CaseFile(Path path, List<Line> settings, List<Exchange> exchanges)
       }
       inExchange = line.word.equals("on") || line.word.equals("always");
       if (inExchange) {
-        var head = split(number, line.value("\\S+(: .*)?", "`NODE: REQUEST`"), ":( +|$)");
+        var head = split(number, line.value("(" + Value.NodeRef.THIS_MACHINE + ":?|\\S+)(: .*)?", "`NODE: REQUEST`"), ":( +|$)");
         exchanges.add(new Exchange(number, head.word, head.rest, line.word.equals("always"), new ArrayList<>()));
       } else {
         settings.add(new Line(number, line.word, line.rest.strip()));

@@ -15,6 +15,7 @@ import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.tree.SourceUnit;
+import dev.upg.language.value.Value;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
 import dev.upg.transport.host.HostAddress;
@@ -58,7 +59,7 @@ public final class CaseProgram {
         .orElseThrow(() -> invalid(diagnostics.sorted().stream().map(CaseProgram::withHelpForCase).toList()));
     var addresses = new TreeMap<>(bound.addresses());
     for (var exchange : file.exchanges()) {
-      if (!exchange.node().equals("*") && !addresses.containsKey(exchange.node())) {
+      if (!List.of("*", Value.NodeRef.THIS_MACHINE).contains(exchange.node()) && !addresses.containsKey(exchange.node())) {
         throw new InvalidCase("line " + exchange.number() + ": the playbook has no node `" + exchange.node() + "`; "
             + Spelling.label(exchange.node(), addresses.keySet(), "use a name from the inventory, or `*`"));
       }

@@ -2,6 +2,7 @@ package dev.upg.inventory;
 
 import dev.upg.inventory.YamlText.Entry;
 import dev.upg.language.source.Span;
+import dev.upg.language.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -52,12 +53,19 @@ record ListReader(YamlText text, YamlValues values, Draft draft) {
   }
 
   private void hosts(DraftGroup group, Node hosts) {
-    names(hosts, (name, at) -> group.add(draft.node(name, at)));
+    names(hosts, (name, at) -> group.add(node(name, at)));
+  }
+
+  private DraftNode node(String name, Span at) {
+    if (name.equals(Value.NodeRef.THIS_MACHINE)) {
+      text.report(at, "A host can't be called `" + name + "`", "this is the name of `this_machine()`", "Rename the host.");
+    }
+    return draft.node(name, at);
   }
 
   private void variables(Entry host) {
     if (host.value() instanceof MappingNode mapping) {
-      draft.node(host.name(), text.span(host.key())).settings.addAll(settings(mapping));
+      node(host.name(), text.span(host.key())).settings.addAll(settings(mapping));
     } else {
       wrong(host.value(), "Invalid variables for `" + host.name() + "`", "a mapping");
     }

@@ -19,9 +19,11 @@ import java.util.OptionalInt;
  * @param jobs how many clusters run at the same time
  * @param keepIn the directory under whose {@code .upg/runs} the runs with a violation are kept
  * @param store holds each run while its trial lasts; empty for a temporary directory
+ * @param local where {@code this_machine()} runs commands; empty if it must not be used
  */
 public record RehearsalRequest(Playbook playbook, List<Playbook> setup, PracticeDatabase database, PracticeShape shape,
-    List<String> faults, Selection selection, int jobs, Path keepIn, Optional<RunStore> store) {
+    List<String> faults, Selection selection, int jobs, Path keepIn, Optional<RunStore> store,
+    Optional<Path> local) {
   /**
    * @param settings override the cluster's parameters
    * @param rollback the playbook that its {@code @rollback} names

@@ -128,7 +128,7 @@ final class RehearseCommand extends Subcommand {
           .orElse(choice.database().isModel() ? Math.min(Runtime.getRuntime().availableProcessors(), MAX_JOBS) : 1);
       return StoreOptions.of(store).use(environment, true, runs -> {
         var request = new RehearsalRequest(main, setup, choice.database(), choice.shape(), choice.faults(), selection,
-            parallel, environment.directory(), Optional.of(runs).filter(RunStore::isShared));
+            parallel, environment.directory(), Optional.of(runs).filter(RunStore::isShared), cluster.local());
         return session.execute(request, parts, commandToRepeat(main.program()) + runs.option(), list);
       });
     } catch (IOException e) {

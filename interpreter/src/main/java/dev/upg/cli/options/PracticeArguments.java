@@ -41,6 +41,9 @@ public final class PracticeArguments {
   @Option(names = "--practice-nodes", paramLabel = "N", description = "In a simulation: the number of data servers.")
   private Optional<Integer> nodes = Optional.empty();
 
+  @Option(names = "--practice-local", paramLabel = "DIR", description = "With --practice: really run the commands for this machine, in DIR. They can reach real systems.")
+  private Optional<Path> local = Optional.empty();
+
   /** In {@code upg run --practice PLAYBOOK}, the playbook is not the option's value. */
   static final class PlaybookFollows implements IParameterPreprocessor {
     @Override
@@ -72,7 +75,8 @@ public final class PracticeArguments {
         .or(() -> nodes.map(value -> "--practice-nodes"));
     if (practice.equalsIgnoreCase(OFF)) {
       var option = simulationOption.or(() -> faults.stream().findFirst().map(value -> "--fault"))
-          .or(() -> from.map(value -> "--practice-from")).or(() -> to.map(value -> "--practice-to"));
+          .or(() -> from.map(value -> "--practice-from")).or(() -> to.map(value -> "--practice-to"))
+          .or(() -> local.map(value -> "--practice-local"));
       if (option.isPresent()) {
         throw new InvalidArguments("`" + option.get() + "` requires `--practice`");
       }
@@ -91,7 +95,11 @@ public final class PracticeArguments {
     if (!(speed.orElse(1.0) > 0 && speed.orElse(1.0) <= 1000)) {
       throw new InvalidArguments("`--speed` must be greater than 0 and at most 1000");
     }
-    return Optional.of(new Practice(folder, speed, faults, new PracticeShape(from, to, tools, nodes)));
+    if (local.isPresent() && !Files.isDirectory(environment.resolve(local.get()))) {
+      throw new InvalidArguments("`--practice-local` needs a directory, and `" + local.get() + "` isn't one");
+    }
+    return Optional.of(new Practice(folder, speed, faults, new PracticeShape(from, to, tools, nodes),
+        local.map(environment::resolve)));
   }
 
   /** {@code rollback.yml} takes the place of {@code cluster.yml} for {@code rollback.upg}. */

@@ -90,6 +90,7 @@ public final class RunFacts {
       practice.shape().to().ifPresent(version -> lines.add("--practice-to " + version));
       practice.shape().tools().ifPresent(version -> lines.add("--practice-tools " + version));
       practice.shape().nodes().ifPresent(count -> lines.add("--practice-nodes " + count));
+      practice.local().ifPresent(directory -> lines.add("--practice-local " + directory));
       practice.faults().forEach(fault -> lines.add("--fault " + fault));
     });
     if (!options.limit().isEmpty()) {

@@ -44,8 +44,10 @@ public record RunOptions(Path playbook, List<Path> inventories, Map<String, List
   /**
    * @param folder describes a cluster of real servers; empty for a built-in simulation
    * @param speed how many times faster than real time a simulation runs; empty to skip waits
+   * @param local where {@code this_machine()} runs commands; empty if it must not be used
    */
-  public record Practice(Optional<Path> folder, Optional<Double> speed, List<String> faults, PracticeShape shape) {
+  public record Practice(Optional<Path> folder, Optional<Double> speed, List<String> faults, PracticeShape shape,
+      Optional<Path> local) {
     public boolean isSimulated() {
       return folder.isEmpty();
     }

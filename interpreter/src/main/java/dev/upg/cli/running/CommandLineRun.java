@@ -196,7 +196,7 @@ public final class CommandLineRun {
     var request = new RunRequest(bound, environment.directory(), options.playbook(), options.inventories(),
         facts, target.practice(), environment.variable().apply(LockNode.FOLDER),
         isOnlyHarmful() ? List.of() : options.policy().takeOver(), continuation, planned, keeper, undone);
-    var session = new RunSession(request, Natives.all(), () -> preparation.connector(target), parts::journal, clock,
+    var session = new RunSession(request, Natives.all(), () -> preparation.connector(target, request.workingDirectory().path()), parts::journal, clock,
         new TerminalFrontEnd(display.environment, options, display, clock, bound, target, signals, run -> {
           folder = Optional.of(run);
           if (!onlyRestores()) {

@@ -21,8 +21,8 @@ import dev.upg.run.clock.TimeText;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.FolderStore;
-import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.json.DiagnosticJson;
 import dev.upg.run.json.JsonOutput;
@@ -34,6 +34,7 @@ import dev.upg.run.session.EarlierNotes;
 import dev.upg.run.session.Estimate;
 import dev.upg.run.session.PlanFile;
 import dev.upg.run.session.SudoCheck;
+import dev.upg.run.session.WorkingDirectory;
 import dev.upg.run.worstcase.WorstCase;
 import dev.upg.show.view.CauseText;
 import dev.upg.show.view.PlanJson;
@@ -54,7 +55,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param undone the run that this one would roll back
  */
 public record PlanSession(Environment environment, RunOptions options, Optional<Path> out, RunStore store,
-    Optional<RunFiles> undone) {
+    Optional<RunRecord> undone) {
   public int execute(Parts parts) {
     if (out.isPresent() && options.practice().isPresent()) {
       return environment
@@ -85,7 +86,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
       preparation.display().tell(skipped);
       return Exit.REFUSED;
     }
-    try (var connector = preparation.connector(target)) {
+    try (var connector = preparation.connector(target, new WorkingDirectory(undone, environment.directory()).path())) {
       environment.activity().show("Connecting to " + Names.of(new TreeSet<>(bound.addresses().keySet())));
       var sudo = SudoCheck.of(bound, connector, options.givenUp().keySet());
       if (sudo.isPresent()) {
@@ -98,7 +99,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
           ? List.<RunStore>of()
           : List.of(store, new FolderStore(environment.directory()));
       var run = new Planning(
-          new Program(bound, Natives.all()).after(new EarlierNotes(bound, stores, Optional.empty(), undone)),
+          new Program(bound, Natives.all()).after(new EarlierNotes(bound, stores, Optional.empty(), undone.map(RunRecord::folder))),
           connector, preparation.clock(), event -> {
             if (event instanceof RunEvent.CommandStarted probe) {
               environment.activity().show("Planning: probe " + probes.incrementAndGet() + ", on " + probe.node());

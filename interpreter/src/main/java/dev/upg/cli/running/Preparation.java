@@ -32,6 +32,7 @@ import dev.upg.run.bind.Bound;
 import dev.upg.run.bind.SecretVariables;
 import dev.upg.run.clock.Clock;
 import dev.upg.run.session.RolledBack;
+import dev.upg.run.session.ThisMachine;
 import dev.upg.transport.host.Connector;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -203,7 +204,13 @@ public record Preparation(Environment environment, RunOptions options, Parts par
     return work.with(bound.get().with(hosts.sudo()), found, signals);
   }
 
-  Connector connector(RunTarget target) {
+  /** @param directory that of {@code this_machine()}, unless the cluster is for practice */
+  Connector connector(RunTarget target, Path directory) {
+    return ThisMachine.beside(toNodes(target),
+        options.practice().map(RunOptions.Practice::local).orElse(Optional.of(directory)));
+  }
+
+  private Connector toNodes(RunTarget target) {
     var connector = Transports.connector(options.access().transport().orElse(Transport.auto), target.sshConfig(),
         display.passphrases());
     return options.practice().filter(RunOptions.Practice::isSimulated)

@@ -216,7 +216,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
     boolean isForPeople = options.policy().format() == RunOptions.Format.text;
     if (isForPeople && options.policy().verbosity() > 0) {
       preparation.display().progress("Planning the rollback…");
-      int planned = new PlanSession(environment(), options, Optional.empty(), store, Optional.of(run.folder()))
+      int planned = new PlanSession(environment(), options, Optional.empty(), store, Optional.of(run.record()))
           .plan(preparation, own.get(), target, signals);
       preparation.display().progress("\n");
       if (planned != Exit.FINE) {

@@ -47,7 +47,7 @@ public record ServerSearch(RunStore store, Optional<Continuation> continued) {
 
   private List<ListedPorts> probe(Bound hosts, Preparation preparation, RunTarget target, StopSignals signals) {
     preparation.environment().activity().show("Listing the servers of each host");
-    try (var connector = preparation.connector(target)) {
+    try (var connector = preparation.connector(target, preparation.environment().directory())) {
       var planning = new Planning(new Program(hosts, Natives.all()), connector, preparation.clock(), event -> {});
       preparation.options().givenUp().forEach(planning::giveUp);
       Credentials.toMask(preparation.environment(), preparation.options(), hosts).forEach(planning::mask);

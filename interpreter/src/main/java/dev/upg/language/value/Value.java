@@ -53,7 +53,7 @@ public sealed interface Value {
   }
 
   /**
-   * A node of the inventory; two are the same when their names are.
+   * A node of the inventory, or this machine; two are the same when their names are.
    *
    * @param host its address or host name in the inventory
    * @param become the user that commands run as unless they say otherwise
@@ -62,6 +62,13 @@ public sealed interface Value {
   record NodeRef(String name, String host, Optional<String> become, Map<String, Value> variables)
       implements
         Value {
+    /** The control machine. No inventory can have this name. */
+    public static final String THIS_MACHINE = "this machine";
+
+    public static NodeRef thisMachine() {
+      return new NodeRef(THIS_MACHINE, "localhost", Optional.empty(), Map.of());
+    }
+
     public NodeRef {
       variables = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(variables));
     }
@@ -162,9 +169,14 @@ public sealed interface Value {
     return Stream.concat(Stream.of(this), inside.flatMap(Value::parts));
   }
 
-  /** The nodes among its {@link #parts}. */
+  /** Whether it is a node other than this machine, which has no server and gets no turn. */
+  default boolean isInventoryNode() {
+    return this instanceof NodeRef node && !node.name().equals(NodeRef.THIS_MACHINE);
+  }
+
+  /** The inventory's nodes among its {@link #parts}. */
   default List<NodeRef> nodes() {
-    return parts().filter(NodeRef.class::isInstance).map(NodeRef.class::cast).toList();
+    return parts().filter(Value::isInventoryNode).map(NodeRef.class::cast).toList();
   }
 
   /** The same with each of its {@link #parts} replaced, the innermost first. */

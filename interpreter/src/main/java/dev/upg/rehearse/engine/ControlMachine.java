@@ -24,6 +24,7 @@ import dev.upg.run.session.Continuation;
 import dev.upg.run.session.RolledBack;
 import dev.upg.run.session.RunRequest;
 import dev.upg.run.session.RunSession;
+import dev.upg.run.session.ThisMachine;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -147,7 +148,7 @@ final class ControlMachine implements AutoCloseable {
     Runnable cancel = process::kill;
     if (stage.cancellation.register(cancel)) {
       try {
-        new RunSession(request, NATIVES, () -> injector.connector(process),
+        new RunSession(request, NATIVES, () -> ThisMachine.beside(injector.connector(process), stage.local, process::isKilled),
             file -> injector.journal(stage.journals.apply(file), process, stage.store.isShared()), clock.of(process),
             front).execute();
       } catch (RuntimeException e) {

@@ -17,6 +17,7 @@ import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.RolledBack;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ final class Stage implements AutoCloseable {
   final boolean isModel;
   final Clock clock;
   final RunStore store;
+  final Optional<Path> local;
   final UnaryOperator<Journal> journals;
   final KillSwitch cancellation;
   final Activity activity;
@@ -46,6 +48,7 @@ final class Stage implements AutoCloseable {
     this.journals = journals;
     this.cancellation = cancellation;
     this.activity = activity;
+    local = request.local();
     isModel = request.database().isModel();
     clock = isModel ? Clock.leaping() : Clock.system();
     // Virtual time must not race ahead while no run is active.

@@ -98,9 +98,9 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
     return new Bound(program, parameters, groups, addresses, limit, passwords, undone);
   }
 
-  /** Whether {@code --limit}, if there is one, has the node. */
+  /** Whether {@code --limit}, if there is one, has the node. It never leaves out this machine. */
   public boolean isInLimit(Value.NodeRef node) {
-    return limit.map(names -> names.contains(node.name())).orElse(true);
+    return !node.isInventoryNode() || limit.map(names -> names.contains(node.name())).orElse(true);
   }
 
   /**

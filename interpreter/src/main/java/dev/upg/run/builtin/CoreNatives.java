@@ -22,6 +22,7 @@ final class CoreNatives {
   static void addTo(Map<String, NativeFunction> natives) {
     natives.put("core.version", CoreNatives::version);
     natives.put("core.part", CoreNatives::part);
+    natives.put("core.this_machine", call -> Value.NodeRef.thisMachine());
     natives.put("core.position", call -> {
       throw new NativeFailure("A position is known only while its loop runs");
     });

@@ -91,7 +91,8 @@ public final class NativeEffect extends Effect<NativeFailure> {
 
       @Override
       public Way way(boolean tunnel, String host, int port) throws HostFailure, InterruptedException {
-        return hosts.ways().open(tunnel ? hosts.address(node()) : HostAddress.ofLocalMachine(), host, port, limit);
+        var from = tunnel || !node().isInventoryNode() ? hosts.address(node()) : HostAddress.ofLocalMachine();
+        return hosts.ways().open(from, host, port, limit);
       }
     };
     try {

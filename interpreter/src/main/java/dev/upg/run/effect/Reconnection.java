@@ -166,7 +166,7 @@ public record Reconnection(RunServices run, String node, Consumer<Duration> slee
 
   private JobAnswer attach(String job, Duration timeout, OutputListener listener)
       throws HostFailure, InterruptedException {
-    var host = run.hosts().connector().host(run.hosts().addresses().get(node));
+    var host = run.hosts().connector().host(run.hosts().address(node));
     var unrepeated = new Unrepeated(listener);
     var start = run.clock().awake();
     try {

@@ -255,7 +255,8 @@ public record DownNodes(Frame frame) {
     boolean isHarmless = meaning.onlyPrepares() && !frame.handsOver();
     boolean mayTakeOther = own.isEmpty()
         ? meaning.takesDown() || (meaning.mayTakeDown() && !isSetting && !isHarmless)
-        : meaning.takesDown() && !all().contains(target.name()) && frame.program().bound().isInLimit(target);
+        : meaning.takesDown() && target.isInventoryNode() && !all().contains(target.name())
+            && frame.program().bound().isInLimit(target);
     var node = own.isEmpty() && !turns.isEmpty() ? turns.getFirst().node() : target.name();
     var outage = new SecondOutage(frame);
     if (mayTakeOther && !isInterlocked(node, at)) {

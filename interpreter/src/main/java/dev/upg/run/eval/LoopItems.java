@@ -38,6 +38,12 @@ public final class LoopItems {
     return loop.isUnlimited() || item.nodes().isEmpty() || (!(item instanceof Value.NodeRef) && isOfLibrary(loop));
   }
 
+  /** Whether a loop over these is one over the inventory's nodes. This machine may be among them, but not alone. */
+  public static boolean areNodes(List<Value> items) {
+    return items.stream().allMatch(Value.NodeRef.class::isInstance)
+        && (items.isEmpty() || items.stream().anyMatch(Value::isInventoryNode));
+  }
+
   public static boolean isOfLibrary(Foreach loop) {
     return loop.span().file().name().startsWith(Library.PREFIX);
   }

@@ -76,7 +76,7 @@ final class HealthGates {
     if (function.marks().has(Mark.Kind.DUE)) {
       var isDue = body.get();
       // Beside its node, it may get a record that happens to hold just one other.
-      var nodes = arguments.stream().filter(Value.NodeRef.class::isInstance).toList();
+      var nodes = arguments.stream().filter(Value::isInventoryNode).toList();
       new HealthCheck.Gate(function, nodes.isEmpty() ? arguments : nodes, call, frame).singledOut().forEach(
           node -> run.ledger().verdicts().due(frame.place(), node, !isDue.equals(Value.bool(false))));
       return isDue;
@@ -191,7 +191,8 @@ final class HealthGates {
       return;
     }
     var probed = HealthCheck.probed(frame);
-    boolean isWide = probed.size() > 1 || frame.context().program().bound().addresses().size() == 1;
+    var inventory = frame.context().program().bound().addresses();
+    boolean isWide = probed.stream().filter(inventory::containsKey).count() > 1 || inventory.size() == 1;
     boolean isOwn = frame.isInPlaybook();
     var term = Term.of(condition, frame.module());
     boolean isMarked = term.reaches(function -> function.marks().isNodeGate());

@@ -4,7 +4,9 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.language.library.LibrarySource;
+import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
+import dev.upg.run.effect.Hosts;
 import dev.upg.run.effect.LongLines;
 import dev.upg.run.effect.Reconnection;
 import dev.upg.run.effect.RunServices;
@@ -13,6 +15,7 @@ import dev.upg.run.eval.Program;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Reason;
 import dev.upg.run.state.Ledger;
@@ -148,11 +151,28 @@ final class InterruptedChanges {
   private JobAnswer attach(Entry.Intent intent) throws HostFailure, InterruptedException {
     long id = reporter.nextId();
     var node = intent.node().orElseThrow();
+    if (node.equals(Value.NodeRef.THIS_MACHINE) && !wasSentHere(intent)) {
+      return new JobAnswer.Unknown("It was started on another control machine, and may still be running there.");
+    }
     reporter.report(now -> new RunEvent.Drifted(now, "Checking " + node + " for the result of: " + intent.title()));
     try (var lines = new LongLines(reporter,
         (stream, line) -> reporter.report(now -> new RunEvent.CommandOutput(now, id, node, stream, line)))) {
       return new Reconnection(run, node, run.stopping()::sleep).attach(intent, lines);
     }
+  }
+
+  /** Only the control machine that has started a command knows its job. Any other would report that it never started. */
+  private boolean wasSentHere(Entry.Intent intent) throws HostFailure, InterruptedException {
+    var here = ledger.jobs().identify(Value.NodeRef.THIS_MACHINE, Hosts.THIS_MACHINE);
+    var sender = here.machineId();
+    for (var entry : ledger.history().all(Entry.class).toList()) {
+      if (entry instanceof Moment.MachineSeen seen && seen.node().equals(here.node())) {
+        sender = seen.machineId();
+      } else if (entry instanceof Entry.Intent earlier && earlier.job().equals(intent.job())) {
+        return sender.equals(here.machineId());
+      }
+    }
+    return true;
   }
 
   private void finished(Entry.Intent intent, CommandResult result) {
@@ -225,6 +245,6 @@ final class InterruptedChanges {
   }
 
   private Optional<HostAddress> machine(Entry.Intent intent) {
-    return intent.node().map(program.bound().addresses()::get);
+    return intent.node().map(run.hosts()::address);
   }
 }

@@ -66,7 +66,7 @@ record LoopList(Foreach loop, Frame frame, History history, Results results) {
     }
     var items = merged(recorded, values);
     if (!items.equals(recorded)
-        && (probes || !recorded.isEmpty() || !values.stream().allMatch(Value.NodeRef.class::isInstance))) {
+        && (probes || !recorded.isEmpty() || !values.stream().allMatch(Value::isInventoryNode))) {
       var map = new LinkedHashMap<Value, Value>();
       items.forEach(item -> map.put(Value.text(item.place().after(frame.place().depth()).toString()), item.value()));
       var nodes = new LinkedHashMap<String, String>();
@@ -168,7 +168,7 @@ record LoopList(Foreach loop, Frame frame, History history, Results results) {
 
   private Place newPlace(List<Value> values, int index, Set<Place> taken) {
     var value = values.get(index);
-    var first = value instanceof Value.NodeRef node ? new Step.Item(node.name(), 0) : new Step.Item("", index + 1);
+    var first = value.isInventoryNode() ? new Step.Item(value.show(), 0) : new Step.Item("", index + 1);
     var place = history
         .olderItem(frame.place(), value, () -> Collections.frequency(values.subList(0, index), value))
         .orElseGet(() -> Stream.iterate(first, step -> new Step.Item(step.name(), step.number() + 1))

@@ -79,7 +79,7 @@ record Loops(RunServices run, Ledger ledger, NodeFailures nodeFailures, Turns tu
     var chosen = order.chosen();
     var items = Stream.concat(begun.stream(), chosen.stream()).toList();
     long limit = failuresAllowed(loop, frame);
-    if (items.stream().anyMatch(item -> item.value() instanceof Value.NodeRef)) {
+    if (items.stream().anyMatch(item -> item.value().isInventoryNode())) {
       requireFailuresLeft(loop, limit, values(all), frame);
     }
     var work = new Work(loop, all, limit, frame, order::isStillWanted);
@@ -169,12 +169,13 @@ record Loops(RunServices run, Ledger ledger, NodeFailures nodeFailures, Turns tu
    * @param before how many items this process has finished since it first announced the loop
    */
   private void announce(Work work, List<Item> items, List<Item> asked, int before, List<List<String>> waves) {
-    if (!work.all().stream().allMatch(item -> item.value() instanceof Value.NodeRef)) {
+    if (!LoopItems.areNodes(values(work.all()))) {
       return;
     }
     var place = work.frame().place();
-    var names = shown(items.stream());
-    var skipped = shown(asked.stream().filter(Predicate.not(new HashSet<>(items)::contains)));
+    var names = shown(items.stream().filter(item -> item.value().isInventoryNode()));
+    var skipped = shown(asked.stream().filter(item -> item.value().isInventoryNode())
+        .filter(Predicate.not(new HashSet<>(items)::contains)));
     drift(place, names, skipped).stream().filter(text -> before == 0)
         .forEach(text -> run.reporter().report(now -> new RunEvent.Drifted(now, text)));
     boolean isAuxiliary = Purposes.isHelper(work.loop(), work.frame())

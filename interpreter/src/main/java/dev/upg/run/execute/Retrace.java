@@ -272,7 +272,7 @@ final class Retrace implements Interpreter, Effects {
         if (hasGoal(frame.position()) && !hasGoal(inside.position())) {
           continue;
         }
-        var returned = (item.value() instanceof Value.NodeRef node ? inside.onNode(node.name()) : inside)
+        var returned = (item.value().isInventoryNode() ? inside.onNode(item.value().show()) : inside)
             .run(loop.body());
         if (returned.isPresent()) {
           return returned;

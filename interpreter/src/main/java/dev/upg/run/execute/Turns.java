@@ -94,7 +94,7 @@ record Turns(RunServices run, NodeFailures nodeFailures, Pause pause, WindowChec
     work.positions.set(item, inside);
     Optional<Value> returned;
     try {
-      if (item.value() instanceof Value.NodeRef node) {
+      if (item.value() instanceof Value.NodeRef node && node.isInventoryNode()) {
         // Probing a node is no work on it, and doesn't make it done.
         returned = frame.looks() && work.limit == 1
             ? inside.onNode(node.name()).run(work.loop.body())
@@ -365,7 +365,7 @@ record Turns(RunServices run, NodeFailures nodeFailures, Pause pause, WindowChec
   /** What ends the loop: one failure, or several reported together; a broken guard before all others. */
   private Failure ended(List<Value> items, List<Failure> failures) {
     var guard = failures.stream().filter(Failure::isGuard).findFirst();
-    if (guard.isEmpty() && items.stream().allMatch(Value.NodeRef.class::isInstance)) {
+    if (guard.isEmpty() && items.stream().allMatch(Value::isInventoryNode)) {
       var all = nodeFailures.and(IntStream.range(0, items.size())
           .mapToObj(i -> new NodeFailure(items.get(i).show(), failures.get(i))).toList());
       return all.size() == 1 ? failures.getFirst() : NodeFailures.failure(all);

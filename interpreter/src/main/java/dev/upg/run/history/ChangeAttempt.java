@@ -1,5 +1,6 @@
 package dev.upg.run.history;
 
+import dev.upg.language.value.Value;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
@@ -59,9 +60,17 @@ final class ChangeAttempt {
     end(new Change(intent, result, time, why, Optional.empty(), key), at);
   }
 
+  /** The node that it acts on directly. From this machine, that is the one that a mark names, or else the one whose turn it is. */
+  Optional<String> actsOn() {
+    if (!intent.node().equals(Optional.of(Value.NodeRef.THIS_MACHINE))) {
+      return intent.node();
+    }
+    return intent.target().or(() -> node.isEmpty() ? Optional.empty() : Optional.of(node));
+  }
+
   /** The node whose server it would take down. */
   String server() {
-    return intent.target().or(() -> node.isEmpty() ? intent.node() : Optional.of(node)).orElse("");
+    return intent.target().or(() -> node.isEmpty() ? actsOn() : Optional.of(node)).orElse("");
   }
 
   /** The one definition of "may have reached its node". */

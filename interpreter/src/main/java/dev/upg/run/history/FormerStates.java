@@ -72,7 +72,7 @@ final class FormerStates {
   Optional<WayBack> wayBack(List<NodeState> nodes, List<ChangeAttempt> attempts) {
     // A node's own changes are only those of its turns.
     var takenDown = attempts.stream().filter(attempt -> attempt.wasSent() && attempt.intent.meaning().takesDown())
-        .flatMap(attempt -> attempt.intent.target().or(attempt.intent::node).stream()).collect(Collectors.toSet());
+        .flatMap(attempt -> attempt.intent.target().or(attempt::actsOn).stream()).collect(Collectors.toSet());
     var changed = new LinkedHashMap<String, Map<String, String>>();
     nodes.stream().filter(node -> node.status().state() != State.NOT_TOUCHED && !node.status().unchanged())
         .filter(

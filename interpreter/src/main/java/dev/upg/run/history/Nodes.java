@@ -140,12 +140,12 @@ final class Nodes {
     var meaning = change.intent.meaning();
     // Outside of loops, a playbook can take down a node that the limit leaves out.
     if (meaning.takesDown() && around(key).isEmpty() && !key.isOfScope()) {
-      change.intent.node().ifPresent(this::work);
+      change.actsOn().ifPresent(this::work);
     }
     around(key).ifPresent(node -> node.attempts.add(change));
     key.itemNames().filter(all::containsKey).skip(key.isOfScope() ? 0 : 1)
         .forEach(name -> work(name).indirect.add(change));
-    var owner = around(key).or(() -> change.intent.node().map(all::get));
+    var owner = around(key).or(() -> change.actsOn().map(all::get));
     serverOf(change).ifPresent(node -> outages.began(change, node));
     // What a scope sets and restores is no work on its node, unless it is marked.
     if (owner.isPresent() && (meaning.isDisrupts() || !key.isOfScope())) {
@@ -160,7 +160,7 @@ final class Nodes {
   /** The node of the loop around a change, or the one that its item holds, or else the one that runs it. */
   private Optional<String> serverOf(ChangeAttempt change) {
     return around(change.key).or(() -> Optional.ofNullable(all.get(change.node))).map(node -> node.name)
-        .or(change.intent::node);
+        .or(change::actsOn);
   }
 
   /** An item has ended with these changes. Unless it is part of a node's turn, it was the work on their nodes. */
@@ -173,7 +173,7 @@ final class Nodes {
 
   void completed(ChangeAttempt change) {
     if (around(change.key).isEmpty()) {
-      change.intent.node().map(all::get)
+      change.actsOn().map(all::get)
           .ifPresent(node -> node.isChanged |= node.current.removeIf(other -> other.key.equals(change.key)));
     }
     if (change.branch.equals(Place.ROOT)) {

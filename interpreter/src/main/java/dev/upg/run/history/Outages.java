@@ -106,7 +106,7 @@ final class Outages {
       return Transition.STARTS;
     }
     boolean stopsOwn = transition == Transition.STOPS && change.node.equals(node)
-        && change.intent.node().equals(Optional.of(node)) && change.hasBegun();
+        && change.actsOn().equals(Optional.of(node)) && change.hasBegun();
     return stopsOwn || transition == Transition.MAY_STOP_OR_START ? transition : Transition.NONE;
   }
 
@@ -119,7 +119,7 @@ final class Outages {
       return node;
     }
     var stopped = begunIn.getOrDefault(change.branch, List.of()).stream().distinct().filter(this::isDown).toList();
-    return change.intent.node().filter(stopped::contains)
+    return change.actsOn().filter(stopped::contains)
         .orElse(stopped.size() == 1 && !isDown(node) ? stopped.getFirst() : node);
   }
 
@@ -187,10 +187,10 @@ final class Outages {
 
   /** A change outside of loops is a work of its own. */
   void completedOutsideLoops(ChangeAttempt change) {
-    change.intent.node().ifPresent(node -> end(node, server -> !server.state().isOutage()
+    change.actsOn().ifPresent(node -> end(node, server -> !server.state().isOutage()
         && server.sent().allMatch(step -> step.change.key.equals(change.key))));
     var meaning = change.intent.meaning();
-    if (meaning.takesDown() || meaning.transition().isStart()) {
+    if (change.actsOn().isPresent() && (meaning.takesDown() || meaning.transition().isStart())) {
       outsideLoops.add(change);
     }
   }

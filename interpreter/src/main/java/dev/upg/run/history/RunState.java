@@ -98,9 +98,10 @@ public final class RunState {
     return tree.attempts(place).anyMatch(attempt -> !attempt.isVoid || attempt.outcome == Change.Outcome.SKIPPED);
   }
 
-  /** The nodes that changes under a place may have reached. */
+  /** The nodes that changes under a place may have reached, also by way of this machine. */
   public synchronized Set<String> changedNodes(Place place) {
-    return tree.attempts(place).filter(ChangeAttempt::wasSent).flatMap(attempt -> attempt.intent.node().stream())
+    return tree.attempts(place).filter(ChangeAttempt::wasSent)
+        .flatMap(attempt -> Stream.concat(attempt.intent.node().stream(), attempt.actsOn().stream()))
         .collect(Collectors.toSet());
   }
 

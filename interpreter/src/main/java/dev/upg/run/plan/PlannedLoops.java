@@ -90,7 +90,7 @@ record PlannedLoops(Foresight foresight) {
       var item = items.get(i);
       var frame = frames.apply(i);
       int position = i + 1;
-      var returned = item instanceof Value.NodeRef node
+      var returned = item instanceof Value.NodeRef node && node.isInventoryNode()
           ? foresight.block(Block.Kind.NODE, node.name(), Map.of("index", Integer.toString(position)), Optional.empty(),
               () -> foresee(loop, item, position, frame))
           : foresee(loop, item, position, frame);
@@ -104,7 +104,7 @@ record PlannedLoops(Foresight foresight) {
   private static Optional<Value> foresee(Foreach loop, Value item, int position, Frame frame) {
     var inside = frame.forItem(loop, item);
     inside.environment().set(PositionCalls.variable(loop), new Value.Int(position));
-    var turn = item instanceof Value.NodeRef node ? inside.onNode(node.name()) : inside;
+    var turn = item.isInventoryNode() ? inside.onNode(item.show()) : inside;
     return new DownNodes(turn).turn(loop, item, () -> turn.run(loop.body()));
   }
 
@@ -135,7 +135,7 @@ record PlannedLoops(Foresight foresight) {
     var skipped = excluded.stream().map(Value::show).toList();
     var down = all.stream().filter(Predicate.not(new HashSet<>(present)::contains))
         .filter(item -> loop.hasSlots() || item instanceof Value.NodeRef).distinct().toList();
-    boolean isOfNodes = all.stream().allMatch(Value.NodeRef.class::isInstance);
+    boolean isOfNodes = LoopItems.areNodes(all);
     if (loop.hasSlots()) {
       var last = LoopItems.last(loop, items, frame);
       var slots = Slots.of(loop, items, last::contains, down, items.size() + down.size(), false, frame);

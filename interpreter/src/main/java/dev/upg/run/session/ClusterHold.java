@@ -39,7 +39,7 @@ record ClusterHold(Optional<ClusterLock> lock, BorrowedLock borrowed, LockNodes 
 
   @Override
   public Optional<Diagnostic> refusal(Value.NodeRef node) throws InterruptedException {
-    return lock.isEmpty()
+    return lock.isEmpty() || !node.isInventoryNode()
         ? Optional.empty()
         : lock.get().take(nodes.of(node)).map(held -> HeldCluster.told(node.name(), held, store));
   }

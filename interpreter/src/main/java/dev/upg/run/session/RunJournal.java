@@ -50,6 +50,7 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
     if (request.store().isShared()) {
       facts.put(RunRecord.CLUSTER, request.store().cluster().orElseGet(() -> describeCluster(bound)));
       facts.put(LockNodes.LOCAL_LOCK, LockNodes.localLock(request));
+      facts.put(WorkingDirectory.FACT, request.workingDirectory().path().toString());
     }
     // The mark takes a tenth of a second, and nobody can resume a practice run or a read-only one.
     var secrets = request.practice().isPresent() || request.isReadOnly()

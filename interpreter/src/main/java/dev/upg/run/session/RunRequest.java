@@ -52,6 +52,11 @@ public record RunRequest(Bound bound, Path directory, Path playbook, List<Path> 
         rollsBack.map(earlier -> earlier.run().folder()));
   }
 
+  public WorkingDirectory workingDirectory() {
+    return new WorkingDirectory(continuation.or(() -> rollsBack.map(RolledBack::run)).map(Continuation::record),
+        directory);
+  }
+
   boolean isReadOnly() {
     return facts.containsKey(READ_ONLY);
   }

@@ -260,6 +260,7 @@ public final class RunSession {
       throw e.beforeStart();
     }
     observer.started(journal.how());
+    request.workingDirectory().notice().ifPresent(front::hint);
     var ordered = continuation.map(earlier -> earlier.inOrder(bound)).orElse(bound);
     if (!ordered.groups().equals(bound.groups())) {
       front.hint("The run keeps the order of nodes that it started with.");

@@ -1,5 +1,6 @@
 package dev.upg.run.state;
 
+import dev.upg.language.value.Value;
 import dev.upg.run.history.Machine;
 import dev.upg.run.journal.Entry;
 import dev.upg.transport.host.Connector;
@@ -49,7 +50,8 @@ public final class JobFolders {
     var name = connector.host(machine).job(job);
     var now = identify(node, machine);
     var before = ledger.state().machine(node);
-    if (before.isEmpty()) {
+    // Another control machine may continue the run.
+    if (before.isEmpty() || (node.equals(Value.NodeRef.THIS_MACHINE) && !before.get().equals(now))) {
       ledger.write(now::moment);
     } else if (!isRestoring && !before.get().differences(now).isEmpty()) {
       throw new HostFailure.CannotRun(node, before.get().replacedBy(now), "Run `upg resume` to decide about its work.");

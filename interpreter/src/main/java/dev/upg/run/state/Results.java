@@ -223,7 +223,7 @@ public final class Results {
   public Answer storedOften(Value value) {
     return stored(new Answer.OfValue(value.mapped(part -> {
       if (!(part instanceof Value.Items list) || list.values().size() < LONG_LIST
-          || !list.values().stream().allMatch(Value.NodeRef.class::isInstance)) {
+          || !list.values().stream().allMatch(Value::isInventoryNode)) {
         return part;
       }
       var name = "~" + digest(

@@ -66,6 +66,10 @@ public record Command(String text, Optional<String> user, Optional<String> direc
     return new Command(other, user, directory, environment, stdin, upload, timeout, job, repl, restores, sudo);
   }
 
+  public Command withDirectory(String other) {
+    return new Command(text, user, Optional.of(other), environment, stdin, upload, timeout, job, repl, restores, sudo);
+  }
+
   public Command withTimeout(Duration other) {
     return new Command(text, user, directory, environment, stdin, upload, other, job, repl, restores, sudo);
   }

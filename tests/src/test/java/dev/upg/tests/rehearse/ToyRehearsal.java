@@ -87,6 +87,6 @@ final class ToyRehearsal {
     return new RehearsalRequest(playbook, List.of(), database,
         PracticeShape.USUAL, List.of(),
         new RehearsalRequest.Selection(seed, 0, List.of(only), OptionalInt.of(points), Optional.empty()), 1, directory,
-        Optional.empty());
+        Optional.empty(), Optional.empty());
   }
 }

@@ -1,0 +1,110 @@
+package dev.upg.run.session;
+
+import dev.upg.run.effect.Hosts;
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.CommandResult;
+import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.Host;
+import dev.upg.transport.host.HostAddress;
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.JobAnswer;
+import dev.upg.transport.host.MachineIdentity;
+import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
+import dev.upg.transport.host.Way;
+import dev.upg.transport.local.LocalHost;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** The host of {@code this_machine()}. It starts no process until it is used. Thread-safe. */
+public final class ThisMachine implements Host {
+  private final Host local = new LocalHost();
+  private final Optional<Path> directory;
+  private final BooleanSupplier isKilled;
+
+  private ThisMachine(Optional<Path> directory, BooleanSupplier isKilled) {
+    this.isKilled = isKilled;
+    this.directory = directory.map(path -> path.toAbsolutePath().normalize());
+  }
+
+  /**
+   * Adds this machine to a connector, which is closed with the result.
+   *
+   * @param directory where its commands run; empty to refuse all requests, as on a practice cluster
+   */
+  public static Connector beside(Connector nodes, Optional<Path> directory) {
+    return beside(nodes, directory, () -> false);
+  }
+
+  /** The same for a rehearsal, whose killed runs must not restore anything while they unwind. */
+  public static Connector beside(Connector nodes, Optional<Path> directory, BooleanSupplier isKilled) {
+    var machine = new ThisMachine(directory, isKilled);
+    return new Connector() {
+      @Override
+      public Host host(HostAddress address) {
+        return address.equals(Hosts.THIS_MACHINE) ? machine : nodes.host(address);
+      }
+
+      @Override
+      public void close() {
+        nodes.close();
+        machine.close();
+      }
+    };
+  }
+
+  private Host permitted() throws HostFailure {
+    if (isKilled.getAsBoolean()) {
+      throw new HostFailure.CannotRun(Hosts.THIS_MACHINE.host(), "upg was killed", "");
+    }
+    if (directory.isEmpty()) {
+      throw new HostFailure.CannotRun(Hosts.THIS_MACHINE.host(),
+          "A practice run doesn't use `this_machine()`, which can reach real systems",
+          "Skip this step with a parameter. To really run it, with your credentials, add `--practice-local DIR`.");
+    }
+    return local;
+  }
+
+  @Override
+  public CommandResult execute(Command command, OutputListener output) throws HostFailure, InterruptedException {
+    var host = permitted();
+    var given = command.directory().orElse("");
+    return host.execute(given.startsWith("/") ? command : command.withDirectory(directory.orElseThrow() + "/" + given),
+        output);
+  }
+
+  @Override
+  public String job(String id) throws HostFailure, InterruptedException {
+    return permitted().job(id);
+  }
+
+  /** Includes the host name, because containers of one image have the same machine ID, or none. */
+  @Override
+  public MachineIdentity identity() throws HostFailure, InterruptedException {
+    return new MachineIdentity("", permitted().identity().machineId() + " " + ThisProcess.machine());
+  }
+
+  @Override
+  public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output)
+      throws HostFailure, InterruptedException {
+    return permitted().attach(job, timeout, sudo, output);
+  }
+
+  @Override
+  public boolean forget(List<String> jobs) throws InterruptedException {
+    return directory.isEmpty() || (!isKilled.getAsBoolean() && local.forget(jobs));
+  }
+
+  @Override
+  public Way way(String host, int port) throws HostFailure, InterruptedException {
+    return permitted().way(host, port);
+  }
+
+  @Override
+  public void close() {
+    local.close();
+  }
+}
