@@ -207,7 +207,7 @@ public record Preparation(Environment environment, RunOptions options, Parts par
   /** @param directory that of {@code this_machine()}, unless the cluster is for practice */
   Connector connector(RunTarget target, Path directory) {
     return ThisMachine.beside(toNodes(target),
-        options.practice().map(RunOptions.Practice::local).orElse(Optional.of(directory)));
+        new ThisMachine(options.practice().map(RunOptions.Practice::local).orElse(Optional.of(directory))));
   }
 
   private Connector toNodes(RunTarget target) {

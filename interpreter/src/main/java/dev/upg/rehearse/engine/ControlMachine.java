@@ -5,6 +5,7 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.value.Value;
 import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.rehearse.Violation;
+import dev.upg.rehearse.inject.FaultyThisMachine;
 import dev.upg.rehearse.inject.Injector;
 import dev.upg.rehearse.inject.KillSwitch;
 import dev.upg.rehearse.inject.SkippingClock;
@@ -148,7 +149,8 @@ final class ControlMachine implements AutoCloseable {
     Runnable cancel = process::kill;
     if (stage.cancellation.register(cancel)) {
       try {
-        new RunSession(request, NATIVES, () -> ThisMachine.beside(injector.connector(process), stage.local, process::isKilled),
+        new RunSession(request, NATIVES, () -> ThisMachine.beside(injector.connector(process), 
+            new FaultyThisMachine(stage.thisMachine, injector, process)),
             file -> injector.journal(stage.journals.apply(file), process, stage.store.isShared()), clock.of(process),
             front).execute();
       } catch (RuntimeException e) {

@@ -16,8 +16,8 @@ import dev.upg.run.journal.FolderStore;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.RolledBack;
+import dev.upg.run.session.ThisMachine;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +33,7 @@ final class Stage implements AutoCloseable {
   final boolean isModel;
   final Clock clock;
   final RunStore store;
-  final Optional<Path> local;
+  final ThisMachine thisMachine;
   final UnaryOperator<Journal> journals;
   final KillSwitch cancellation;
   final Activity activity;
@@ -48,7 +48,7 @@ final class Stage implements AutoCloseable {
     this.journals = journals;
     this.cancellation = cancellation;
     this.activity = activity;
-    local = request.local();
+    thisMachine = new ThisMachine(request.local());
     isModel = request.database().isModel();
     clock = isModel ? Clock.leaping() : Clock.system();
     // Virtual time must not race ahead while no run is active.

@@ -28,7 +28,7 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
     SkippingClock clock,
     Injector.Observer observer) implements Host {
   /** A playbook may accept a common exit status as an answer, and a wrong answer is not a failure. */
-  private static final String FAILURE = "echo 'upg rehearse: injected failure' >&2; exit 113";
+  static final String FAILURE = "echo 'upg rehearse: injected failure' >&2; exit 113";
   /** A busy machine must not cause timeouts that nobody planned. */
   private static final Duration MIN_TIMEOUT = Duration.ofMinutes(1);
   private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?::1]?");
@@ -45,7 +45,7 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
     var command = new Command(given.text(), Optional.empty(), given.directory(), given.environment(), given.stdin(),
         given.upload(), timeout, given.job(), given.repl(), given.restores());
     var point = command.job().isPresent()
-        ? injector.trace().change(name(), command)
+        ? injector.trace().change(Point.Type.CHANGE, name(), command)
         : injector.trace().request(Point.Type.PROBE, name());
     Call<CommandResult> call = link -> {
       var result = point.type() == Point.Type.PROBE ? link.probe(command, output) : link.execute(command, output);
@@ -158,8 +158,7 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
       throw outside("connect to " + host);
     }
     var point = injector.trace().request(Point.Type.CALL, name());
-    if (injector.strike(point).isPresent()) {
-      observer.struck(Strike.FAIL.at(point));
+    if (injector.fails(point)) {
       throw new HostFailure.Unreachable(name(), "nc " + host + " " + port,
           "Can't connect to " + host + ":" + port + ": injected failure", null);
     }

@@ -64,6 +64,13 @@ public final class Injector {
     return strike;
   }
 
+  /** Whether a request that can only fail is struck. That is reported. */
+  boolean fails(Point point) {
+    var strike = strike(point);
+    strike.ifPresent(failure -> observer.struck(failure.at(point)));
+    return strike.isPresent();
+  }
+
   public synchronized List<Point> struck() {
     return trace.points().stream().filter(point -> struck.contains(point.name())).toList();
   }

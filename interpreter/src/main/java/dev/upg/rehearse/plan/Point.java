@@ -21,7 +21,7 @@ public record Point(Type type, String name, Place place, String text) {
     CHANGE,
     /** A read-only command. */
     PROBE,
-    /** A connection for HTTP or a database's own protocol. */
+    /** A connection for HTTP or a database's own protocol, or any request of {@code this_machine()}. */
     CALL,
     /** One of upg's own commands, for locks and job directories. */
     INTERNAL;

@@ -116,10 +116,10 @@ public final class Trace {
     }
   }
 
-  public synchronized Point change(String host, Command command) {
+  public synchronized Point change(Point.Type type, String host, Command command) {
     var job = command.job().orElseThrow();
     sent.put(job, new Change(intents.get(job), host, command));
-    return ofChange(Point.Type.CHANGE, "", job);
+    return ofChange(type, "", job);
   }
 
   /** Repeats of a request are the same point. Digits are ignored, because ports and temporary directories differ between clusters. */

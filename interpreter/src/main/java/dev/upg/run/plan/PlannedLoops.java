@@ -90,7 +90,7 @@ record PlannedLoops(Foresight foresight) {
       var item = items.get(i);
       var frame = frames.apply(i);
       int position = i + 1;
-      var returned = item instanceof Value.NodeRef node && node.isInventoryNode()
+      var returned = item instanceof Value.NodeRef node
           ? foresight.block(Block.Kind.NODE, node.name(), Map.of("index", Integer.toString(position)), Optional.empty(),
               () -> foresee(loop, item, position, frame))
           : foresee(loop, item, position, frame);

@@ -17,31 +17,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /** The host of {@code this_machine()}. It starts no process until it is used. Thread-safe. */
 public final class ThisMachine implements Host {
   private final Host local = new LocalHost();
   private final Optional<Path> directory;
-  private final BooleanSupplier isKilled;
 
-  private ThisMachine(Optional<Path> directory, BooleanSupplier isKilled) {
-    this.isKilled = isKilled;
+  /** @param directory where its commands run; empty to refuse all requests, as on a practice cluster */
+  public ThisMachine(Optional<Path> directory) {
     this.directory = directory.map(path -> path.toAbsolutePath().normalize());
   }
 
-  /**
-   * Adds this machine to a connector, which is closed with the result.
-   *
-   * @param directory where its commands run; empty to refuse all requests, as on a practice cluster
-   */
-  public static Connector beside(Connector nodes, Optional<Path> directory) {
-    return beside(nodes, directory, () -> false);
-  }
-
-  /** The same for a rehearsal, whose killed runs must not restore anything while they unwind. */
-  public static Connector beside(Connector nodes, Optional<Path> directory, BooleanSupplier isKilled) {
-    var machine = new ThisMachine(directory, isKilled);
+  /** Adds this machine to a connector. Both are closed with the result. */
+  public static Connector beside(Connector nodes, Host machine) {
     return new Connector() {
       @Override
       public Host host(HostAddress address) {
@@ -57,9 +45,6 @@ public final class ThisMachine implements Host {
   }
 
   private Host permitted() throws HostFailure {
-    if (isKilled.getAsBoolean()) {
-      throw new HostFailure.CannotRun(Hosts.THIS_MACHINE.host(), "upg was killed", "");
-    }
     if (directory.isEmpty()) {
       throw new HostFailure.CannotRun(Hosts.THIS_MACHINE.host(),
           "A practice run doesn't use `this_machine()`, which can reach real systems",
@@ -95,7 +80,7 @@ public final class ThisMachine implements Host {
 
   @Override
   public boolean forget(List<String> jobs) throws InterruptedException {
-    return directory.isEmpty() || (!isKilled.getAsBoolean() && local.forget(jobs));
+    return directory.isEmpty() || local.forget(jobs);
   }
 
   @Override
