@@ -18,11 +18,11 @@ syntax match upgKeyword /\v<%(foreach|wait%(\s+until)?|require|ensure|guard|with
 syntax match upgConstant /\v<%(true|false|none)\k@!/
 
 " These words can also be names, as in `timeout timeout`, so their neighbors decide.
-syntax match upgKeyword /\v<%([-+*/<=] | \> |<in )@3<!%(where|batch|parallel|every|timeout|as|env|stdin|accept|from|%(order|group|apart|spread)\s+by|stop\s+after)\ze\s+%(%(and|or|in|not in|matches|then|else)>)@!%(\k|["([]|-\k)/ nextgroup=upgClauseValue skipwhite
-syntax match upgClauseValue /\v%(where|batch|every|timeout|as|env|stdin|accept|from|failures)>/ contained
+syntax match upgKeyword /\v<%([-+*/<=] | \> |<in )@3<!%(where|batch|parallel|every|timeout|as|env|stdin|accept|retry|from|%(order|group|apart|spread)\s+by|stop\s+after)\ze\s+%(%(and|or|in|not in|matches|then|else)>)@!%(\k|["([]|-\k)/ nextgroup=upgClauseValue skipwhite
+syntax match upgClauseValue /\v%(where|batch|every|timeout|as|env|stdin|accept|retry|from|failures)>/ contained
 syntax match upgKeyword /\v<on\s+%(resume|failure)%(\s+%(rerun|skip|ask))?>/
-syntax match upgKeyword /\v<%(<i[nf] )@3<!%(enter|leave|repeating|env)\ze%(\s*\{|\s+%(on|every|as)>)/
-syntax match upgKeyword /\v<nodes\ze\s+\d|<%(\d )@2<=times>/
+syntax match upgKeyword /\v<%(<i[nf] )@3<!%(enter|leave|repeating|env)\ze%(\s*\{|\s+%(if|on|every|as)>)/
+syntax match upgKeyword /\v<nodes\ze\s+\d|<%(\d )@2<=times>|<%(<retry \S+ )@80<=times>/
 syntax match upgKeyword /\v<%(%(\k|[])%"]) )@5<=%(<%(in|return|say|else) )@7<!failures\ze\s*%([{#]|$|%(where|order|batch|parallel|group|apart|spread|unlimited)>)/
 syntax match upgKeyword /\v<%(%(\k|[])%"]) )@5<=%(<%(in|if|not|and|or|where|by|batch|parallel|return|say|else) )@9<!unlimited\ze\s*%([{#]|$|%(where|order|batch|parallel|group|apart|spread|stop)>)/
 syntax match upgKeyword /\v<type\ze\s+\k+\s*\=\=@!|<group\ze\s+\k+\s*%([{:]|from>)|<discover\ze\s+\k+\s*-\>|<native\ze\s+%(fun|probe|action)>/

@@ -80,6 +80,7 @@ RERUN: 'rerun';
 SKIP_OVER: 'skip';
 ASK: 'ask';
 ACCEPT: 'accept';
+RETRY: 'retry';
 FROM: 'from';
 TYPE: 'type';
 DISCOVER: 'discover';

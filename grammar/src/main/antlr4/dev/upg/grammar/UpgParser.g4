@@ -53,7 +53,7 @@ fieldSeparator: NEWLINE | SEMICOLON | COMMA;
 scopeBody: LBRACE scopeMember? (separator scopeMember?)* RBRACE;
 
 scopeMember
-  : ENTER (ON RESUME (RERUN | ENSURE condition=expression))? (AS text=template)? block # enterMember
+  : ENTER (IF onlyIf=expression)? (ON RESUME (RERUN | ENSURE condition=expression))? (AS text=template)? block # enterMember
   | LEAVE (ON FAILURE SKIP_OVER)? (AS text=template)? block                    # leaveMember
   | statement                                                                  # statementMember
   ;
@@ -96,7 +96,7 @@ statement
   | REQUIRE condition=expression (ELSE message=expression)?                    # requireStatement
   | ENSURE condition=expression (TIMEOUT timeout=expression)? block            # ensureStatement
   | GUARD condition=expression guardClause* block                               # guardStatement
-  | WITH expression (COMMA expression)* block                                  # withStatement
+  | WITH scopeCall (COMMA scopeCall)* block                                    # withStatement
   | STEP title=expression block                                                # stepStatement
   | TRY body=block (RESCUE error=identifier rescue=block)? (ALWAYS always=block)? # tryStatement
   | IF conditionalBlock (ELSE IF conditionalBlock)* (ELSE otherwise=block)?    # ifStatement
@@ -107,6 +107,8 @@ statement
   | RETURN value=expression?                                                   # returnStatement
   | operation                                                                  # evaluateStatement
   ;
+
+scopeCall: call=expression (FOREACH variable=identifier IN items=expression)?;
 
 conditionalBlock: condition=expression block;
 
@@ -207,6 +209,7 @@ mapEntry
 
 remoteClause
   : kind=(AS | IN | ENV | STDIN | TIMEOUT | ACCEPT) value=postfix              # valueClause
+  | RETRY count=postfix TIMES (EVERY interval=postfix)?                        # retryClause
   | onResume                                                                   # resumeClause
   ;
 
@@ -230,7 +233,7 @@ templatePart
 identifier
   : NAME | NATIVE | GROUP | NODE | NODES | ENTER | LEAVE | UNTIL | TIMES | EVERY | TIMEOUT | REPEATING | WHERE | ORDER | BY
   | BATCH | SPREAD | STOP | AFTER | FAILURES | FAILURE | AS | ENV | STDIN | ON | RESUME | RERUN | SKIP_OVER | ASK | ACCEPT
-  | FROM | TYPE | DISCOVER | PARALLEL | APART | UNLIMITED | IMPLEMENTS | REQUIRED | OPTIONAL
+  | FROM | TYPE | DISCOVER | PARALLEL | APART | UNLIMITED | IMPLEMENTS | REQUIRED | OPTIONAL | RETRY
   ;
 
 // After `.` and before `:` every word is a name.

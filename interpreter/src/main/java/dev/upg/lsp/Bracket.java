@@ -18,18 +18,19 @@ final class Bracket {
     FILE, BLOCK, SCOPE, INVENTORY, GROUP, BINDINGS, FIELDS, CALL, MAP, STRING, EXPRESSION
   }
 
-  static final List<String> COMMAND_CLAUSES = List.of("as", "in", "env", "stdin", "timeout", "accept");
+  static final List<String> COMMAND_CLAUSES = List.of("as", "in", "env", "stdin", "timeout", "accept", "retry");
   private static final Set<String> WITH_BLOCK = Set.of("foreach", "ensure", "guard", "with", "step", "if");
   private static final Set<String> CONTINUES_LINE = Set.of("else", "then", "rescue", "always", "every", "timeout",
       "repeating", "where", "order", "spread", "batch", "parallel", "apart", "unlimited", "and", "or", ".", "?.", "??");
   private static final Set<String> TAKES_VALUE = Set.of("until", "every", "timeout", "where", "by", "batch", "parallel",
       "after",
       "as",
-      "env", "stdin", "accept", "from");
+      "env", "stdin", "accept", "retry", "from");
   private static final Set<String> JOINS_LINES = Set.of("and", "or", "+", "??", ",", "=");
   private static final Set<String> LITERALS = Set.of("true", "false", "none");
   private static final Set<String> DECLARES_FUNCTION = Set.of("fun", "action", "scope", "native");
   private static final String COMMAND = " \"\"";
+  private static final String TIMES = " times";
   private static final String THEN = " then 0 else 0";
   private static final String ELSE = " else 0";
 
@@ -81,7 +82,8 @@ final class Bracket {
   }
 
   private void track(String word) {
-    boolean startsBranch = item.isEmpty() || head().equals("if") && last().equals("else");
+    boolean startsBranch = item.isEmpty() || head().equals("if") && last().equals("else")
+        || (head().equals("enter") && item.size() == 1);
     if (holdsStatements() && (startsBranch && WITH_BLOCK.contains(word) || word.equals("repeating"))) {
       needsBlock = true;
     } else if (word.equals("if")) {
@@ -92,6 +94,10 @@ final class Bracket {
       missing.remove(ELSE);
     } else if (word.equals("remote") || word.equals("probe")) {
       missing.push(COMMAND);
+    } else if (word.equals("retry") && afterValue && isInCommand()) {
+      missing.push(TIMES);
+    } else if (word.equals("times") && afterValue) {
+      missing.remove(TIMES);
     } else if (word.startsWith("\"") && afterValue || word.equals("(") && declaresFunction()) {
       missing.remove(COMMAND);
     }
@@ -216,6 +222,10 @@ final class Bracket {
 
   boolean isInCommand() {
     return COMMAND.equals(missing.peek());
+  }
+
+  boolean isInRetryCount() {
+    return TIMES.equals(missing.peek());
   }
 
   /** The next keyword of an unfinished conditional expression. */

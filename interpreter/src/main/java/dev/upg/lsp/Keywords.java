@@ -14,6 +14,7 @@ final class Keywords {
       "env");
   private static final List<String> STATEMENTS = List.of("let", "env", "foreach", "wait until", "require", "ensure",
       "guard", "with", "step", "try", "if", "fail", "confirm", "pause", "say", "remote");
+  private static final List<String> ENTER_CLAUSES = List.of("on resume rerun", "on resume ensure", "as");
   private static final List<String> OPERATORS = List.of("and", "or", "in", "not in", "matches");
 
   private Keywords() {}
@@ -39,7 +40,7 @@ final class Keywords {
   /** The rest of a phrase whose first word is typed; empty outside such a phrase. */
   static List<String> phrase(Bracket bracket) {
     var head = bracket.head();
-    if (head.equals("foreach") && bracket.item().size() == 2) {
+    if (bracket.fromEnd(2).equals("foreach") && (head.equals("foreach") || head.equals("with"))) {
       return List.of("in");
     }
     if (bracket.isAfterModifier()) {
@@ -62,8 +63,12 @@ final class Keywords {
   }
 
   static List<String> afterValue(Bracket bracket) {
+    if (bracket.isInRetryCount()) {
+      return List.of("times");
+    }
     if (bracket.isInCommand()) {
-      return unused(plus(Bracket.COMMAND_CLAUSES, bracket.has("remote") ? List.of("on resume") : List.of()), bracket);
+      var clauses = plus(Bracket.COMMAND_CLAUSES, bracket.last().equals("times") ? List.of("every") : List.of());
+      return unused(plus(clauses, bracket.has("remote") ? List.of("on resume") : List.of()), bracket);
     }
     if (bracket.kind() == Bracket.Kind.INVENTORY || bracket.kind() == Bracket.Kind.GROUP) {
       return unused(List.of("from"), bracket);
@@ -82,6 +87,8 @@ final class Keywords {
         List.of("where", "order by", "batch", "parallel", "group by", "apart by", "spread by",
             bracket.has("after") ? "failures" : "stop after", "unlimited");
       case "guard" -> List.of("every", "else");
+      case "with" -> List.of("foreach");
+      case "enter" -> ENTER_CLAUSES;
       case "ensure" -> List.of("timeout");
       default -> List.of();
     } : switch (bracket.head()) {
@@ -89,7 +96,9 @@ final class Keywords {
           bracket.last().matches("\\d+") ? List.of("times") : List.of());
       case "require", "if" -> List.of("else");
       case "try" -> List.of("rescue", "always");
-      case "enter" -> bracket.has("{") ? List.of() : List.of("on resume rerun", "on resume ensure", "as");
+      case "enter" -> bracket.has("{")
+          ? List.of()
+          : plus(bracket.item().size() == 1 ? List.of("if") : List.of(), ENTER_CLAUSES);
       case "leave" -> bracket.has("{") ? List.of() : List.of("on failure skip", "as");
       default -> List.of();
     };

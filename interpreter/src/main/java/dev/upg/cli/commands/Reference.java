@@ -14,7 +14,7 @@ public final class Reference {
   private static final Map<String, String> SECTIONS = Map.ofEntries(
       Map.entry("## File structure", "playbook module use param inventory group"),
       Map.entry("## Declarations", "fun action scope enter leave record"),
-      Map.entry("## Commands", "remote probe as stdin timeout accept"),
+      Map.entry("## Commands", "remote probe as stdin timeout accept retry"),
       Map.entry("### Interfaces", "implements required optional"),
       Map.entry("### let", "let"),
       Map.entry("### env", "env"),

@@ -9,7 +9,7 @@ import dev.upg.language.type.Effect;
  * @param where for messages: {@code the condition of `wait until`}, {@code the probe `ready`}
  */
 record Allowed(Effect effect, String where, Span because, Reason reason) {
-  enum Reason { CONDITION, LAMBDA, FUNCTION, SCOPE, DEFAULT, ENV, ANYTHING }
+  enum Reason { CONDITION, LAMBDA, FUNCTION, SCOPE, DEFAULT, ENV, ENTER_IF, ANYTHING }
 
   static Allowed anything(Span because) {
     return new Allowed(Effect.ACTION, "a statement", because, Reason.ANYTHING);

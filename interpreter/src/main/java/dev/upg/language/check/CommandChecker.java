@@ -31,6 +31,7 @@ final class CommandChecker {
         .ifPresent(timeout -> WaitChecker.duration(timeout, "the timeout", context));
     command.accept()
         .ifPresent(accept -> codes(accept, context.condition("the `accept` clause", accept.span())));
+    command.retry().ifPresent(retry -> retry(retry, context));
     template(command, context);
     return Simple.COMMAND_RESULT;
   }
@@ -46,6 +47,11 @@ final class CommandChecker {
             "this may probe the cluster", EffectErrors.ENV_HELP);
       }
     });
+  }
+
+  private static void retry(Expression.Retry retry, Context context) {
+    ExpressionChecker.look(retry.count(), Simple.INT, "the number of retries", context);
+    retry.every().ifPresent(every -> WaitChecker.duration(every, "the pause before a retry", context));
   }
 
   private static void user(Expression user, Context context) {

@@ -290,6 +290,7 @@ final class DeclarationChecker {
       // What must be moved anyway isn't told again for what it does.
       StatementChecker.statements(List.of(statement), isLook(statement) ? before : context);
     }
+    scope.condition().ifPresent(condition -> enterIf(condition, scope, context));
     var entering = context.inner();
     StatementChecker.statements(scope.enter().statements(), entering);
     var after = context.inner();
@@ -301,6 +302,17 @@ final class DeclarationChecker {
     scope.enterText().ifPresent(text -> WaitChecker.text(text, Set.of(), context));
     scope.leaveText().ifPresent(text -> WaitChecker.text(text, Set.of(), context));
     StatementChecker.block(scope.leave(), after);
+  }
+
+  /** Narrows only the scope's own values, which are saved. A parameter of the playbook may change before {@code leave}. */
+  private static void enterIf(Expression condition, Declaration.Scope scope, Context context) {
+    var where = "the condition of `enter if`";
+    StatementChecker.condition(condition, where,
+        context.with(new Allowed(Effect.PURE, where, condition.span(), Allowed.Reason.ENTER_IF)));
+    var facts = new HashMap<>(Narrowing.of(condition, context).whenTrue());
+    facts.keySet().removeIf(path -> context.variables().find(path.split("\\.", 2)[0])
+        .filter(variable -> scope.span().contains(variable.declared())).isEmpty());
+    context.variables().narrow(facts);
   }
 
   private static boolean isLook(Statement statement) {

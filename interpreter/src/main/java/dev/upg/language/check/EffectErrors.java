@@ -50,6 +50,9 @@ final class EffectErrors {
       case SCOPE -> error.related(allowed.because(), "a scope is read-only before `enter`")
           .help("Move the change into `enter { … }`.");
       case ENV -> error.help(ENV_HELP);
+      case ENTER_IF -> error.help(changes(use)
+          ? "Move the change into `enter { … }`."
+          : "Get the value with `let` before `enter`, then use its name.");
       case DEFAULT -> error.help("Remove the default and pass the value explicitly.");
       case FUNCTION, ANYTHING -> allowed.effect() == Effect.PROBE
           ? error.related(allowed.because(), "a `probe` is read-only")

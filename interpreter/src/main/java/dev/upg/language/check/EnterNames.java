@@ -40,6 +40,7 @@ public final class EnterNames {
     return switch (node) {
       case Statement.Let let -> List.of(let.name());
       case Foreach loop -> List.of(loop.variable());
+      case Statement.ScopeList list -> List.of(list.variable());
       case Expression.Lambda lambda -> lambda.parameters();
       case Statement.Try attempt -> attempt.rescue().map(Statement.Rescue::error).stream().toList();
       default -> List.of();

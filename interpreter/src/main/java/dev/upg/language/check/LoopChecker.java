@@ -39,7 +39,7 @@ final class LoopChecker {
     StatementChecker.statements(loop.body().statements(), inner.inner());
   }
 
-  private static Type item(Expression items, Context context) {
+  static Type item(Expression items, Context context) {
     var type = ExpressionChecker.type(items, context);
     if (type instanceof Type.ListOf(var item)) {
       return item;

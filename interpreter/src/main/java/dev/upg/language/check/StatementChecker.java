@@ -127,20 +127,30 @@ final class StatementChecker {
   }
 
   private static void with(Statement.With with, Context context) {
-    for (var scope : with.scopes()) {
-      if (scope instanceof Expression.Call call) {
-        CallChecker.type(call, true, context);
-      } else if (scope instanceof Expression.NameUse use && context.variables().find(use.name()).isEmpty()
-          && context.module().function(use.name()).isPresent()) {
-        context.error(Code.NOT_A_SCOPE, "The scope after `with` needs parentheses", scope.span(), "expected a call",
-            "Write `with " + use.name() + "(…) { … }`.");
-      } else {
-        ExpressionChecker.type(scope, context);
-        context.error(Code.NOT_A_SCOPE, "`with` needs a scope", scope.span(), "expected a call to a scope",
-            "Write it as a call: `with cluster.meta_level(\"steady\") { … }`.");
-      }
+    for (int i = 0; i < with.scopes().size(); i++) {
+      var inner = context.inner();
+      with.list(i).ifPresent(list -> {
+        var item = LoopChecker.item(list.items(), context.condition("the list of a scope", list.items().span()));
+        notDeclared(list.variable(), context);
+        inner.declare(list.variable(), item);
+      });
+      scope(with.scopes().get(i), inner);
     }
     block(with.body(), context);
+  }
+
+  private static void scope(Expression scope, Context context) {
+    if (scope instanceof Expression.Call call) {
+      CallChecker.type(call, true, context);
+    } else if (scope instanceof Expression.NameUse use && context.variables().find(use.name()).isEmpty()
+        && context.module().function(use.name()).isPresent()) {
+      context.error(Code.NOT_A_SCOPE, "The scope after `with` needs parentheses", scope.span(), "expected a call",
+          "Write `with " + use.name() + "(…) { … }`.");
+    } else {
+      ExpressionChecker.type(scope, context);
+      context.error(Code.NOT_A_SCOPE, "`with` needs a scope", scope.span(), "expected a call to a scope",
+          "Write it as a call: `with cluster.meta_level(\"steady\") { … }`.");
+    }
   }
 
   private static void attempt(Statement.Try attempt, Context context) {

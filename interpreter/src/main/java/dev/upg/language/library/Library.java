@@ -12,6 +12,7 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.parse.Parser;
+import dev.upg.language.source.Lines;
 import dev.upg.language.source.Resources;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.tree.Declaration;
@@ -201,6 +202,7 @@ public final class Library implements ModuleSource {
   /** What a user of a scope should know of its end, as it is written there. */
   private static String endings(Declaration.Scope scope) {
     var said = new ArrayList<String>();
+    scope.condition().ifPresent(condition -> said.add("enter if " + Lines.oneLine(condition.span().text())));
     scope.reentry().ifPresent(again -> said.add("enter on resume " + again.unless().map(held -> "ensure " + held.span()
         .text()).orElse("rerun")));
     if (scope.staysOnFailure()) {

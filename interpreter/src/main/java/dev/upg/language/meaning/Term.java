@@ -162,6 +162,9 @@ public final class Term {
       List<Name> names = switch (child) {
         case Statement.Let let when let.span().end() <= use.span().start() -> List.of(let.name());
         case Foreach loop when inside && !loop.items().span().contains(use.span()) -> List.of(loop.variable());
+        case Statement.ScopeList list when parent instanceof Statement.With with
+            && with.scopes().get(list.scope()).span().contains(use.span()) ->
+          List.of(list.variable());
         case Expression.Lambda lambda when inside -> lambda.parameters();
         case Parameter parameter when !inside -> List.of(parameter.name());
         case Declaration.Param param when !inside -> List.of(param.name());
@@ -326,6 +329,9 @@ public final class Term {
         if (part.node instanceof Expression.NameUse && part.declaration() instanceof Foreach loop) {
           add.accept(part.at(loop.items()));
           loop.where().map(part::at).ifPresent(add);
+        }
+        if (part.declaration() instanceof Statement.ScopeList list) {
+          add.accept(part.at(list.items()));
         }
       }
     }

@@ -125,6 +125,7 @@ final class DeclarationBuilder extends Family {
     return new Declaration.Scope(span(context), name(context.name), parameters(context.parameters()),
         statements.all(members.subList(0, firstBlock).stream().filter(StatementMemberContext.class::isInstance)
             .map(member -> ((StatementMemberContext) member).statement()).toList()),
+        enter.map(member -> member.onlyIf).filter(condition -> condition.exception == null).map(expressions::build),
         enter.filter(member -> member.RESUME() != null).map(this::reentry),
         enter.map(member -> member.text).map(expressions::template),
         enter.map(EnterMemberContext::block).map(statements::block).orElseGet(() -> absent("enter", context)),

@@ -178,9 +178,11 @@ final class ExpressionBuilder extends Family {
       report(misplaced("`on resume` is only allowed on a `remote` command", span(onResume.get()),
           "a probe changes nothing, so it always runs again").help("Remove it."));
     }
+    var retry = once(context, RetryClauseContext.class)
+        .map(clause -> new Expression.Retry(build(clause.count), optional(clause.interval)));
     return new Expression.RemoteCommand(span(context), changes, build(context.target), clause(context, UpgParser.AS),
         clause(context, UpgParser.IN), clause(context, UpgParser.ENV), clause(context, UpgParser.STDIN),
-        clause(context, UpgParser.TIMEOUT), clause(context, UpgParser.ACCEPT), onResume.map(Family::onResume),
+        clause(context, UpgParser.TIMEOUT), clause(context, UpgParser.ACCEPT), retry, onResume.map(Family::onResume),
         template(context.command), environments);
   }
 

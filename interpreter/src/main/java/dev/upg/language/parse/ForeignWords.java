@@ -28,7 +28,7 @@ final class ForeignWords {
 
   private static final String CHOICE = "Write `if … { … } else if … { … } else { … }`.";
   private static final String VALUES = "Use `let name = value` for a fixed value, or `param name: type` for one that is passed to the run.";
-  private static final String AGAIN = "To wait for a condition, use `wait until … timeout 5m`. To retry failed statements, use `upg run --on-failure retry=3`.";
+  private static final String AGAIN = "To wait for a condition, use `wait until … timeout 5m`. To retry a command, use `remote node retry 3 times \"…\"`; for any failed statement, `upg run --on-failure retry=3`.";
 
   private static final Map<String, String> HELPS = Map.ofEntries(Map.entry("while",
       "Loop over a list with `foreach item in list { … }`, or poll with `wait until … timeout 5m`."),

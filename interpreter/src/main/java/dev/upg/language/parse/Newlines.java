@@ -28,7 +28,7 @@ final class Newlines {
   private static final Set<Integer> NOT_AFTER_CLAUSE = Set.of(COLON, DOT, OPTIONAL_DOT, ASSIGN);
   /** What can follow the {@code env { … }} clause of a command. */
   private static final Set<Integer> REST_OF_COMMAND = Set.of(STRING_START, RAW_START, AS, IN, STDIN, TIMEOUT, ACCEPT,
-      ON, DOT, LBRACKET);
+      RETRY, ON, DOT, LBRACKET);
 
   private final List<Token> tokens;
   private final Following following;
@@ -111,6 +111,9 @@ final class Newlines {
     if (type == ENV && then == LBRACE) {
       return isEnvClause(following.after(index));
     }
+    if (type == RETRY) {
+      return isRetryClause(following.after(index));
+    }
     if (type == GROUP && then == BY) {
       // In an inventory, `by` may be the name of a group.
       return !AFTER_GROUP_NAME.contains(type(following.after(following.after(index))));
@@ -120,6 +123,13 @@ final class Newlines {
     }
     return type == NOT && then == IN || BEFORE_BY.contains(type) && then == BY || type == STOP && then == AFTER
         || type == ON && (then == RESUME || then == FAILURE) || type == INT && then == TIMES;
+  }
+
+  /** A count follows that clause. With a block, it is another language's statement, and is reported on its own line. */
+  private boolean isRetryClause(int count) {
+    int next = following.after(count);
+    int rest = type(next) == TIMES ? following.after(next) : next;
+    return TokenNames.beginsValue(type(count)) && Brackets.depth(type(count)) == 0 && type(rest) != LBRACE;
   }
 
   /** An {@code env} clause is followed by the rest of its command; an {@code env} statement ends at its closing brace. */

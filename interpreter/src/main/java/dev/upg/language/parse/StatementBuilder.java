@@ -8,9 +8,10 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
-
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+
 
 /** What is done. */
 final class StatementBuilder extends Family {
@@ -43,9 +44,7 @@ final class StatementBuilder extends Family {
       case EnsureStatementContext context -> new Statement.Ensure(span(context), expressions.build(context.condition),
           expressions.optional(context.timeout), block(context.block()));
       case GuardStatementContext context -> guardStatement(context);
-      case WithStatementContext context ->
-        new Statement.With(span(context), context.expression().stream().map(expressions::build).toList(),
-            block(context.block()));
+      case WithStatementContext context -> withStatement(context);
       case StepStatementContext context ->
         new Statement.Step(span(context), expressions.build(context.title), block(context.block()));
       case TryStatementContext context -> tryStatement(context);
@@ -111,6 +110,19 @@ final class StatementBuilder extends Family {
     }
     return new Statement.Guard(span(context), expressions.build(context.condition), every, message,
         block(context.block()));
+  }
+
+  private Statement withStatement(WithStatementContext context) {
+    var scopes = new ArrayList<Expression>();
+    var lists = new ArrayList<Statement.ScopeList>();
+    for (var scope : context.scopeCall()) {
+      if (scope.items != null) {
+        lists.add(new Statement.ScopeList(spans.of(scope.FOREACH().getSymbol(), scope.stop), scopes.size(),
+            name(scope.variable), expressions.build(scope.items)));
+      }
+      scopes.add(expressions.build(scope.call));
+    }
+    return new Statement.With(span(context), List.copyOf(scopes), List.copyOf(lists), block(context.block()));
   }
 
   private Statement tryStatement(TryStatementContext context) {

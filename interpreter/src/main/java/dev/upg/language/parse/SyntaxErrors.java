@@ -127,7 +127,8 @@ record SyntaxErrors(Spans spans, Problems problems) {
 
   /** {@code remote node "cmd" timeout 5m}. */
   private static Optional<Diagnostic> lateClause(Mismatch wrong) {
-    if (!wrong.is(UpgParser.AS, UpgParser.ENV, UpgParser.STDIN, UpgParser.TIMEOUT, UpgParser.ON, UpgParser.ACCEPT)
+    if (!wrong.is(UpgParser.AS, UpgParser.ENV, UpgParser.STDIN, UpgParser.TIMEOUT, UpgParser.ON, UpgParser.ACCEPT,
+        UpgParser.RETRY)
         || !wrong.isBehindString() || !wrong.isIn(UpgParser.REMOTE, UpgParser.PROBE, UpgParser.LET)) {
       return Optional.empty();
     }

@@ -68,6 +68,7 @@ public final class Children {
       case Argument argument -> parts.add(argument.value());
       case MapEntry entry -> parts.add(entry.key()).add(entry.value());
       case Foreach.Batch batch -> parts.add(batch.sizes());
+      case Statement.ScopeList list -> parts.add(list.items());
       case TemplatePart.Hole hole -> parts.add(hole.expression());
       case TypeName.Named named -> parts.add(named.arguments());
       case TypeName.OptionalOf optional -> parts.add(optional.item());
@@ -93,7 +94,8 @@ public final class Children {
       case Declaration.Function function ->
         parts.add(function.parameters()).add(function.result()).add(function.body());
       case Declaration.Scope scope ->
-        parts.add(scope.parameters()).add(scope.before()).add(scope.reentry().flatMap(Declaration.Reentry::unless))
+        parts.add(scope.parameters()).add(scope.before()).add(scope.condition())
+            .add(scope.reentry().flatMap(Declaration.Reentry::unless))
             .add(scope.enterText()).add(scope.enter()).add(scope.leaveText()).add(scope.leave());
       case Declaration.Group group -> parts.add(group.alias()).add(group.variables()).add(group.discovery());
     }
@@ -108,7 +110,12 @@ public final class Children {
       case Statement.Ensure ensure -> parts.add(ensure.condition()).add(ensure.timeout()).add(ensure.body());
       case Statement.Guard guard ->
         parts.add(guard.condition()).add(guard.every()).add(guard.message()).add(guard.body());
-      case Statement.With with -> parts.add(with.scopes()).add(with.body());
+      case Statement.With with -> {
+        for (int i = 0; i < with.scopes().size(); i++) {
+          parts.add(with.scopes().get(i)).add(with.list(i));
+        }
+        parts.add(with.body());
+      }
       case Statement.Step step -> parts.add(step.title()).add(step.body());
       case Statement.Try attempt ->
         parts.add(attempt.body()).add(attempt.rescue().map(Statement.Rescue::body)).add(attempt.always());
@@ -143,7 +150,9 @@ public final class Children {
       case Expression.Lambda lambda -> parts.add(lambda.body());
       case Expression.RemoteCommand command ->
         parts.add(command.node()).add(command.user()).add(command.directory()).add(command.environment())
-            .add(command.stdin()).add(command.timeout()).add(command.accept()).add(command.command());
+            .add(command.stdin()).add(command.timeout()).add(command.accept())
+            .add(command.retry().map(Expression.Retry::count)).add(command.retry().flatMap(Expression.Retry::every))
+            .add(command.command());
       case Expression.Scalar ignored -> {
       }
       case Expression.NameUse ignored -> {

@@ -64,11 +64,12 @@ public sealed interface Declaration extends Node {
   /**
    * {@code scope name(…) { lets; enter { … } leave { … } }}.
    *
+   * @param condition {@code enter if …}
    * @param reentry {@code enter on resume …}: it may end by itself; empty when it stays until it is left
    * @param staysOnFailure {@code leave on failure skip}: what a failed block may have left half done stays under it
    */
-  record Scope(Span span, Name name, List<Parameter> parameters, List<Statement> before, Optional<Reentry> reentry,
-      Optional<Expression.Template> enterText, Block enter, boolean staysOnFailure,
+  record Scope(Span span, Name name, List<Parameter> parameters, List<Statement> before, Optional<Expression> condition,
+      Optional<Reentry> reentry, Optional<Expression.Template> enterText, Block enter, boolean staysOnFailure,
       Optional<Expression.Template> leaveText, Block leave, String doc) implements Declaration {}
 
   /**

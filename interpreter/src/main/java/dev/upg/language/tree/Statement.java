@@ -36,7 +36,19 @@ public sealed interface Statement extends Node
         Statement {}
 
   /** {@code with SCOPE, SCOPE { … }}. */
-  record With(Span span, List<Expression> scopes, Block body) implements Statement {}
+  record With(Span span, List<Expression> scopes, List<ScopeList> lists, Block body) implements Statement {
+    /** The list of the scope with this index, if it has one. */
+    public Optional<ScopeList> list(int scope) {
+      return lists.stream().filter(list -> list.scope() == scope).findFirst();
+    }
+  }
+
+  /**
+   * {@code foreach x in items} after a scope. Only that scope's call sees the variable.
+   *
+   * @param scope its index in the {@code with}
+   */
+  record ScopeList(Span span, int scope, Name variable, Expression items) implements Node {}
 
   /** {@code step "title" { … }}. */
   record Step(Span span, Expression title, Block body) implements Statement {}

@@ -141,6 +141,7 @@ final class UnusedName {
             !Children.any(let.value(), UnusedName::canFail) && !let.span().text().contains("#")
                 ? List.of(Edit.removeLine(let.span()))
                 : List.of());
+        case Statement.ScopeList list -> declared.put(list.variable(), List.of());
         case Foreach loop -> declared.put(loop.variable(), List.of());
         default -> {
         }

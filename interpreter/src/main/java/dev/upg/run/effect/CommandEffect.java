@@ -37,6 +37,7 @@ public final class CommandEffect extends Effect<Failure> {
   private final RemoteRequest request;
   private final String uploaded;
   private final BooleanSupplier isOutputRead;
+  private final RetryPolicy retry;
 
   public CommandEffect(RemoteRequest request) {
     this(request, "", () -> true);
@@ -44,10 +45,15 @@ public final class CommandEffect extends Effect<Failure> {
 
   /** @param uploaded the SHA-256 of the request's upload */
   public CommandEffect(RemoteRequest request, String uploaded, BooleanSupplier isOutputRead) {
+    this(request, uploaded, isOutputRead, RetryPolicy.NONE);
+  }
+
+  public CommandEffect(RemoteRequest request, String uploaded, BooleanSupplier isOutputRead, RetryPolicy retry) {
     super(Failure.class, request.node(), request.shown(), request.timeout(), request.stdin(), request.accept());
     this.isOutputRead = isOutputRead;
     this.request = request;
     this.uploaded = uploaded;
+    this.retry = retry;
   }
 
   public RemoteRequest request() {
@@ -55,8 +61,13 @@ public final class CommandEffect extends Effect<Failure> {
   }
 
   @Override
+  public RetryPolicy retry() {
+    return retry;
+  }
+
+  @Override
   Object question() {
-    return request;
+    return retry.retries() == 0 ? request : List.of(request, retry);
   }
 
   /** All that is known is that it ends with an accepted code. */
@@ -186,7 +197,8 @@ public final class CommandEffect extends Effect<Failure> {
   private Failure badExitCode(CommandResult result, OutputTail tail, Dispatch dispatch) {
     var diagnostic = Diagnostic.failed(Code.COMMAND_FAILED, "A command failed on `" + node().name() + "`",
         dispatch.at(), "exit status " + result.code());
-    return Failure.of(tail.facts(facts(diagnostic, dispatch).with(new Note("took", Show.duration(result.took())))));
+    var told = tail.facts(facts(diagnostic, dispatch).with(new Note("took", Show.duration(result.took()))));
+    return Reconnection.mayBeShutdown(result) ? Failure.of(told) : Failure.ofExit(told);
   }
 
   private Failure noExitCode(HostFailure failure, OutputTail tail, Dispatch dispatch) {
@@ -204,7 +216,7 @@ public final class CommandEffect extends Effect<Failure> {
       case HostFailure.EndUnknown e when dispatch.attempt().filter(Attempt::isRetried).isPresent() ->
         Failure.ofReboot(told, node().name());
       case HostFailure.EndUnknown e -> Failure.ofTransport(told);
-      case HostFailure.TimedOut e -> Failure.ofTransport(told);
+      case HostFailure.TimedOut e -> e.isOver() ? Failure.ofKilled(told) : Failure.ofTransport(told);
       default -> Failure.of(told);
     };
   }

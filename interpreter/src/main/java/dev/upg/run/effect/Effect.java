@@ -57,6 +57,10 @@ public abstract sealed class Effect<X extends Exception> permits CommandEffect, 
   /** Its value in a plan, where it is known only after the change of this name. */
   public abstract Value unknown(String change);
 
+  public RetryPolicy retry() {
+    return RetryPolicy.NONE;
+  }
+
   Class<X> failure() {
     return failure;
   }

@@ -36,6 +36,10 @@ public final class Failure extends RuntimeException {
   private sealed interface Kind {
     record Ordinary() implements Kind {}
 
+    record Exited() implements Kind {}
+
+    record KilledAtTimeout() implements Kind {}
+
     record Transport(Optional<String> unreachable) implements Kind {}
 
     record Reboot(String node) implements Kind {}
@@ -85,6 +89,21 @@ public final class Failure extends RuntimeException {
   /** A transport failure after which the statement is safe to retry: a reboot has ended a repeatable command. */
   static Failure ofReboot(Diagnostic diagnostic, String node) {
     return new Failure(diagnostic, List.of(), new Kind.Reboot(node));
+  }
+
+  /** A command has ended by itself, with a status that isn't accepted. */
+  static Failure ofExit(Diagnostic diagnostic) {
+    return new Failure(diagnostic, List.of(), new Kind.Exited());
+  }
+
+  /** A transport failure of a command that has timed out, and whose processes are known to be gone. */
+  static Failure ofKilled(Diagnostic diagnostic) {
+    return new Failure(diagnostic, List.of(), new Kind.KilledAtTimeout());
+  }
+
+  /** Whether a command has exited, was killed at its timeout, or never reached its node. */
+  boolean isCommandOver() {
+    return kind instanceof Kind.Exited || kind instanceof Kind.KilledAtTimeout || unreachableNode().isPresent();
   }
 
   public Optional<String> rebootedNode() {
@@ -137,7 +156,7 @@ public final class Failure extends RuntimeException {
   }
 
   public boolean isTransport() {
-    return kind instanceof Kind.Transport || kind instanceof Kind.Reboot;
+    return kind instanceof Kind.Transport || kind instanceof Kind.Reboot || kind instanceof Kind.KilledAtTimeout;
   }
 
   public boolean isGuard() {
@@ -214,7 +233,7 @@ public final class Failure extends RuntimeException {
   }
 
   /** The message, and the last line of a command's error output. */
-  private String reason() {
+  String reason() {
     var error = note("stderr").flatMap(text -> text.lines().reduce((first, last) -> last));
     return headline() + error.map(line -> ": " + line.strip()).orElse("")
         + note("more").map(more -> "\n" + more).orElse("");

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Carries effects out: check for a stop, ask the journal, write the intent, report, send, write the result.
@@ -91,7 +92,8 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     var accept = effect.accept().stream().map(String::valueOf).toList();
     var meaning = site.meaning(at, effect::programs);
     var repeat = repeat(onResume, meaning, at);
-    var attempt = new Attempt(run.ledger(), key, node.name(), run.hosts().address(node), isCommand, repeat, check,
+    Supplier<Attempt> begin = () -> new Attempt(run.ledger(), key, node.name(), run.hosts().address(node),
+        isCommand, repeat, check,
         job -> {
           if (meaning.kind() != ChangeMeaning.Kind.FINALIZES && site.finalizes()) {
             run.ledger().notes().once(new Moment.Finalizing(run.clock().now()), run.ledger());
@@ -104,10 +106,9 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
               meaning, target.apply(key)),
               key, node, site, at);
         });
+    var first = begin.get();
     try {
-      var answer = send(effect, Optional.of(attempt), site, at);
-      attempt.succeeded(effect.toRecord(answer));
-      return effect.value(answer, at).orElseThrow();
+      return effect.value(sendChange(effect, first, begin, site, at), at).orElseThrow();
     } catch (Failure failure) {
       site.changeFailed();
       throw run.ledger().history().keepsValues(key)
@@ -184,7 +185,7 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     var question = effect.question();
     var answer = site.observation().ask(question, () -> {
       try {
-        return send(effect, Optional.empty(), site, at);
+        return sendProbe(effect, site, at);
       } catch (Exception e) {
         if (e instanceof RuntimeException other && !effect.failure().isInstance(e)) {
           throw other;
@@ -200,6 +201,33 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
       return given;
     }
     throw effect.failure().cast(answer);
+  }
+
+  private <X extends Exception> Answer sendProbe(Effect<X> effect, Site site, Span at) throws X {
+    for (long attempts = 1;; attempts++) {
+      try {
+        return send(effect, Optional.empty(), site, at);
+      } catch (Failure failure) {
+        effect.retry().awaitNext(failure, attempts, site, run);
+      }
+    }
+  }
+
+  /** Each retry is a change of its own: the guards and the last check come before its intent. */
+  private <X extends Exception> Answer sendChange(Effect<X> effect, Attempt first, Supplier<Attempt> next, Site site,
+      Span at) throws X {
+    var attempt = first;
+    for (long attempts = 1;; attempts++) {
+      try {
+        var answer = send(effect, Optional.of(attempt), site, at);
+        attempt.succeeded(effect.toRecord(answer));
+        return answer;
+      } catch (Failure failure) {
+        effect.retry().awaitNext(failure, attempts, site, run);
+      }
+      site.guards().forEach(Site.Guard::ask);
+      attempt = next.get();
+    }
   }
 
   private <X extends Exception> Answer send(Effect<X> effect, Optional<Attempt> attempt, Site site, Span at) throws X {

@@ -249,6 +249,24 @@ public final class Calls {
         environment(function, arguments(call, resolution, frame), frame));
   }
 
+  /** The same for a plan that knows only some of the arguments. */
+  public static Frame insideScopeAsKnown(Expression.Call call, Frame frame) {
+    var resolution = frame.module().resolution(call);
+    var function = resolution.function().orElseThrow();
+    var inside = insideScope(function, Map.of(), frame);
+    for (int i = 0; i < resolution.arguments().size(); i++) {
+      var name = function.signature().parameters().get(i).name();
+      var given = resolution.arguments().get(i);
+      try {
+        inside.environment().set(name,
+            given.isPresent() ? Evaluator.evaluate(given.get(), frame) : constant(function, i, frame));
+      } catch (NotKnown unknown) {
+        inside.environment().unknown(name, unknown.since());
+      }
+    }
+    return inside;
+  }
+
   /** Inside a scope, with the values that it was entered with. */
   public static Frame insideScope(CheckedFunction scope, Map<String, Value> values, Frame frame) {
     var environment = globals(scope, frame);

@@ -10,6 +10,7 @@ import dev.upg.run.effect.CommandEffect;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Limits;
 import dev.upg.run.effect.RemoteRequest;
+import dev.upg.run.effect.RetryPolicy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +35,19 @@ final class Commands {
   }
 
   private static CommandEffect effect(Expression.RemoteCommand command, Frame frame) {
-    return new CommandEffect(request(command, frame), "", () -> !OutputUse.isUnread(command, frame.module().unit()));
+    return new CommandEffect(request(command, frame), "", () -> !OutputUse.isUnread(command, frame.module().unit()),
+        command.retry().map(retry -> retry(retry, frame)).orElse(RetryPolicy.NONE));
+  }
+
+  private static RetryPolicy retry(Expression.Retry retry, Frame frame) {
+    long count = ((Value.Int) Evaluator.evaluate(retry.count(), frame)).value();
+    if (count < 0) {
+      throw Failure.of(Code.BAD_VALUE, "Invalid number of retries", retry.count().span(),
+          "expected 0 or more, found " + count);
+    }
+    return new RetryPolicy(count, retry.every()
+        .map(every -> Evaluator.positiveDuration(every, frame, "The pause before a retry"))
+        .orElse(RetryPolicy.DEFAULT_PAUSE));
   }
 
   private static RemoteRequest request(Expression.RemoteCommand command, Frame frame) {

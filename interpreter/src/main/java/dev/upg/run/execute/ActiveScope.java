@@ -5,7 +5,6 @@ import dev.upg.language.check.EnterNames;
 import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.library.LibrarySource;
-import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
@@ -17,10 +16,11 @@ import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.eval.CallPath;
 import dev.upg.run.eval.Calls;
-import dev.upg.run.eval.Caption;
 import dev.upg.run.eval.Context;
+import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Globals;
+import dev.upg.run.eval.ScopeCall;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.history.OpenScope;
 import dev.upg.run.journal.Entry;
@@ -41,15 +41,25 @@ import java.util.stream.Stream;
  */
 record ActiveScope(CheckedFunction function, String shown, String defaultCaption, Span at, Frame inside) {
   /** Evaluates the arguments of one of a {@code with}'s calls, and the values that it saves, unless those are recorded. */
-  static ActiveScope called(Expression.Call call, int index, Frame with) {
-    var function = with.module().resolution(call).function().orElseThrow();
-    var scope = new ActiveScope(function, with.reporter().hideSecrets(Lines.oneLine(call.span().text())),
-        LibrarySource.contains(call.span()) ? "the settings of " + function.qualifiedName() : "", call.span(),
-        Calls.insideScope(call, with).then(new Step.Scope(index)));
+  static ActiveScope called(ScopeCall wanted) {
+    var call = wanted.call();
+    var scope = new ActiveScope(wanted.function(), wanted.shown(),
+        LibrarySource.contains(call.span()) ? "the settings of " + wanted.function().qualifiedName() : "", call.span(),
+        wanted.inside().then(wanted.step()));
     if (!scope.recall()) {
       scope.inside.run(scope.declaration().before());
     }
     return scope;
+  }
+
+  /** One that is in force, though its list no longer has its item. Empty unless the record has all its values. */
+  static Optional<ActiveScope> kept(Entry.ScopeEntered entered, Expression.Call call, Frame with) {
+    var function = with.module().resolution(call).function().orElseThrow();
+    var inside = Calls.insideScope(function, Map.of(), with).at(with.position().at(entered.place()));
+    var scope = new ActiveScope(function, entered.shown(), entered.enterText(), call.span(), inside);
+    return scope.recall() && scope.ownNames().allMatch(inside.environment()::has)
+        ? Optional.of(scope)
+        : Optional.empty();
   }
 
   /** Empty if the record can't be read, or doesn't have what the scope's {@code leave} needs now. */
@@ -99,6 +109,14 @@ record ActiveScope(CheckedFunction function, String shown, String defaultCaption
     return saved.isPresent() && variables().allMatch(inside.environment()::has);
   }
 
+  /** Evaluates {@code enter if}. A scope that is in force has to be left, whatever that says now. */
+  boolean applies() {
+    return declaration().condition()
+        .map(condition -> inside.ledger().history().scope(place()).isPresent()
+            || Evaluator.holds(condition, inside.unrecorded()))
+        .orElse(true);
+  }
+
   boolean canLeave() {
     return ownNames().allMatch(name -> inside.environment().has(name) || !uses(declaration().leave(), name));
   }
@@ -126,10 +144,13 @@ record ActiveScope(CheckedFunction function, String shown, String defaultCaption
         .filter(group -> inside.environment().has(group) && uses(declaration(), group));
     var values = new LinkedHashMap<String, Value>();
     Stream.concat(ownNames(), groups).forEach(name -> values.put(name, inside.environment().get(name)));
+    if (inside.environment().has(ScopeCall.LABEL)) {
+      values.put(ScopeCall.LABEL, inside.environment().get(ScopeCall.LABEL));
+    }
     values.values().removeIf(Value.Function.class::isInstance);
     return new Entry.ScopeEntered(now, place(), inside.node(), shown, before(),
         Optional.of(inside.ledger().results().storedOften(new Value.Fields(name(function), values))), caption(),
-        Caption.text(declaration().leaveText(), inside), function.marks().has(Mark.Kind.HARMFUL));
+        ScopeCall.caption(declaration().leaveText(), inside), function.marks().has(Mark.Kind.HARMFUL));
   }
 
   /** The saved values, for whoever has to restore them manually. */
@@ -154,20 +175,20 @@ record ActiveScope(CheckedFunction function, String shown, String defaultCaption
 
   /** What {@code enter as} says; may be empty. */
   String caption() {
-    return declaration().enterText().isEmpty() ? defaultCaption : Caption.text(declaration().enterText(), inside);
+    return declaration().enterText().isEmpty() ? defaultCaption : ScopeCall.caption(declaration().enterText(), inside);
   }
 
   /** What follows the word "restored"; may be empty. The text of {@code enter as} alone would say the opposite. */
   private String restoredText() {
     if (declaration().leaveText().isPresent()) {
-      return Caption.text(declaration().leaveText(), inside);
+      return ScopeCall.caption(declaration().leaveText(), inside);
     }
-    var set = Caption.text(declaration().enterText(), inside);
+    var set = ScopeCall.caption(declaration().enterText(), inside);
     return set.isEmpty() ? caption() : "the state before `" + set + "`";
   }
 
   OpenScope open() {
-    return new OpenScope(shown, inside.node(), before(), caption(), Caption.text(declaration().leaveText(), inside),
+    return new OpenScope(shown, inside.node(), before(), caption(), ScopeCall.caption(declaration().leaveText(), inside),
         inside.ledger().state().isUnsure(place()), "", function.marks().has(Mark.Kind.HARMFUL));
   }
 

@@ -13,7 +13,6 @@ import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Place;
-import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Position;
 import java.io.IOException;
@@ -111,8 +110,8 @@ final class Decisions {
   private boolean isAsked(Statement statement, Frame frame, Failure failure) {
     boolean isOpen = !failure.isDecided() && !FINAL.contains(failure.bare().code())
         && frame.guards().stream().noneMatch(failure::isOf)
-        && (!failure.isGuard() || ((statement instanceof Statement.Guard || statement instanceof Statement.With)
-            && !frame.place().isIn(Step.Part.BODY)));
+        && (!failure.isGuard() || ((statement instanceof Statement.Guard || ledger.state().hasEntered(frame.place()))
+            && !ledger.state().isInScopedBlock(frame.place())));
     boolean saysItself = statement instanceof Statement.Fail || statement instanceof Statement.Confirm;
     return isOwn(frame) && isOpen && !saysItself && policy.get().isPresent() && !run.stopping().isStopAsked()
         && failure.goneNode().isEmpty()

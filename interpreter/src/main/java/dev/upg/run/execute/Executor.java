@@ -204,7 +204,7 @@ final class Executor implements Interpreter {
       case Statement.Say say -> true;
       case Statement.Confirm confirm -> true;
       case Statement.Ensure ensure -> true;
-      case Statement.With with -> true;
+      case Statement.With with -> !scopes.hasEndedAsPlainBlock(with, frame);
       case Statement.Guard guard -> !frame.looks();
       case Statement.Step step -> !frame.looks();
       case Statement.Try attempt -> !frame.looks();

@@ -147,13 +147,14 @@ final class LastChecks {
       return !isUsed && (entersScope || !run.ledger().history().isActedOn(place()));
     }
 
-    /** That statement is what the check is for. Of a {@code with}, only the scope counts. */
+    /** That statement is what the check is for. Of a {@code with} that enters a scope, only that counts. */
     private boolean isInNextStatement(Place change) {
       if (!(place().steps().getLast() instanceof Step.Statement own)) {
         return false;
       }
       var next = call.frame().position().at(place().parent()).statement(own.index() + 1);
-      return next.contains(change) && !next.then(Step.Part.BODY).contains(change);
+      return next.contains(change)
+          && !(next.then(Step.Part.BODY).contains(change) && run.ledger().state().hasEntered(next.place()));
     }
 
     private boolean isOutdated() {

@@ -17,6 +17,7 @@ import dev.upg.language.type.Type;
 import dev.upg.language.type.Types;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LoopRole;
+import dev.upg.run.eval.ScopeCall;
 import dev.upg.run.journal.Entry.Look.Use;
 import dev.upg.run.state.Position.Purpose;
 import java.util.HashSet;
@@ -105,8 +106,8 @@ final class Purposes {
       if (node instanceof Statement.Let next && uses.test(next)) {
         derived.add(next.name().text());
       }
-      return (node instanceof Foreach || node instanceof Statement.With || node instanceof Statement.Return
-          || node instanceof Statement.Env || (node instanceof Expression && changes(node, module))) && uses.test(node);
+      return (node instanceof Foreach || entersScope(node, module) || node instanceof Statement.ScopeList
+          || node instanceof Statement.Return || node instanceof Statement.Env || (node instanceof Expression && changes(node, module))) && uses.test(node);
     }));
   }
 
@@ -127,9 +128,13 @@ final class Purposes {
         && !maySend(declared, function.module());
   }
 
-  /** Whether it has a {@code with} or an {@code always}, also in an action that it calls. */
+  private static boolean entersScope(Node node, CheckedModule module) {
+    return node instanceof Statement.With with && !ScopeCall.unconditional(with, module).isEmpty();
+  }
+
+  /** Whether it has an unconditional scope or an {@code always}, also in an action that it calls. */
   static boolean mayRestore(Node part, CheckedModule module) {
-    return Children.any(part, node -> node instanceof Statement.With
+    return Children.any(part, node -> entersScope(node, module)
         || (node instanceof Statement.Try attempt && attempt.always().isPresent())
         || (node instanceof Expression.Call call && module.resolution(call).effect() == Effect.ACTION
             && module.resolution(call).function().filter(called -> mayRestore(called.declaration(), called.module()))

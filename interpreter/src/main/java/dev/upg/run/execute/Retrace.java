@@ -23,6 +23,7 @@ import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Interpreter;
 import dev.upg.run.eval.NotKnown;
+import dev.upg.run.eval.ScopeCall;
 import dev.upg.run.eval.Tries;
 import dev.upg.run.history.History;
 import dev.upg.run.journal.Entry;
@@ -251,9 +252,11 @@ final class Retrace implements Interpreter, Effects {
     }
     for (int i = 0; i < with.scopes().size(); i++) {
       try {
-        var scope = ActiveScope.called((Expression.Call) with.scopes().get(i), i, frame);
-        scopes.put(scope.place(), scope.in(live));
-        ifReached(Optional.of(scope.declaration().enter()), scope.inside().then(Step.Part.ENTER));
+        for (var call : ScopeCall.of(with, i, frame)) {
+          var scope = ActiveScope.called(call);
+          scopes.put(scope.place(), scope.in(live));
+          ifReached(Optional.of(scope.declaration().enter()), scope.inside().then(Step.Part.ENTER));
+        }
       } catch (NotKnown | Failure unknown) {
         // Its block doesn't depend on it.
       }

@@ -1,8 +1,8 @@
 package dev.upg.run.execute;
 
+import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Note;
-import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
 import dev.upg.run.clock.Clock;
@@ -10,6 +10,7 @@ import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
+import dev.upg.run.eval.ScopeCall;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
@@ -17,7 +18,9 @@ import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Rerun;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** {@code with}: enters scopes, and leaves each one that it began to enter, in reverse order, whatever happens. */
 record Scopes(Ledger ledger, Reporter reporter, Clock clock, HarmfulScopes harmful) {
@@ -25,10 +28,22 @@ record Scopes(Ledger ledger, Reporter reporter, Clock clock, HarmfulScopes harmf
   static final String NOT_PUT_BACK = "NOT put back";
 
   Optional<Value> run(Statement.With with, Frame frame) {
-    boolean isHarmful = frame.position().recorded() && with.scopes().stream().anyMatch(
-        call -> frame.module().resolution((Expression.Call) call).function().orElseThrow().marks()
-            .has(Mark.Kind.HARMFUL));
-    return isHarmful ? harmful.hold(frame.place(), () -> enter(with, 0, frame)) : enter(with, 0, frame);
+    if (hasEndedAsPlainBlock(with, frame)) {
+      return frame.then(Step.Part.BODY).run(with.body());
+    }
+    return holding(ScopeCall.unconditional(with, frame.module()), frame, () -> enter(with, 0, frame));
+  }
+
+  /** Whether it has completed without entering a scope. A resume replays its statements as if they stood alone. */
+  boolean hasEndedAsPlainBlock(Statement.With with, Frame frame) {
+    return ledger.isDone(frame.position()) && !ledger.state().hasEntered(frame.place())
+        && ScopeCall.unconditional(with, frame.module()).isEmpty();
+  }
+
+  private Optional<Value> holding(List<CheckedFunction> scopes, Frame frame, Supplier<Optional<Value>> work) {
+    boolean isHarmful = frame.position().recorded()
+        && scopes.stream().anyMatch(scope -> scope.marks().has(Mark.Kind.HARMFUL));
+    return isHarmful ? harmful.hold(frame.place(), work) : work.get();
   }
 
   private Optional<Value> enter(Statement.With with, int index, Frame frame) {
@@ -39,16 +54,22 @@ record Scopes(Ledger ledger, Reporter reporter, Clock clock, HarmfulScopes harmf
       new LapsedChecks(with, frame).afterEntering();
       return frame.then(Step.Part.BODY).run(with.body());
     }
-    var call = (Expression.Call) with.scopes().get(index);
-    if (frame.module().called(call).orElseThrow().isAbsentScope()) {
-      return enter(with, index + 1, frame);
+    return enter(new WantedScopes(with, index, frame).inOrder(), with, frame, () -> enter(with, index + 1, frame));
+  }
+
+  private Optional<Value> enter(List<WantedScopes.Pending> pending, Statement.With with, Frame frame,
+      Supplier<Optional<Value>> inner) {
+    if (pending.isEmpty()) {
+      return inner.get();
     }
-    ActiveScope scope;
-    try {
-      scope = ActiveScope.called(call, index, frame);
-    } catch (Failure failure) {
-      throw failure.calledAt(call.span());
-    }
+    Supplier<Optional<Value>> rest = () -> enter(pending.subList(1, pending.size()), with, frame, inner);
+    var scope = pending.getFirst().prepare();
+    return scope.isEmpty()
+        ? rest.get()
+        : holding(List.of(scope.get().function()), frame, () -> within(scope.get(), with, frame, rest));
+  }
+
+  private Optional<Value> within(ActiveScope scope, Statement.With with, Frame frame, Supplier<Optional<Value>> inner) {
     var values = new EnterValues(scope);
     values.requireReadable();
     values.recall();
@@ -59,7 +80,7 @@ record Scopes(Ledger ledger, Reporter reporter, Clock clock, HarmfulScopes harmf
     try {
       enter(scope, wasEntered);
       began = true;
-      returned = enter(with, index + 1, frame);
+      returned = inner.get();
     } catch (RuntimeException first) {
       if (!began && !wasEntered && !ledger.mayHaveChanged(scope.inside().position())) {
         // Its node couldn't be reached for the first change, say: there is nothing to restore.

@@ -182,7 +182,8 @@ record Turns(RunServices run, NodeFailures nodeFailures, Pause pause, WindowChec
   /** The items beside a failed one restore their settings before the loop ends with its failure. */
   private void reportToOthers(Failure failure, Work work, Optional<String> node) {
     boolean hasOthers = work.total > 1 && (work.loop.batch().isPresent() || work.loop.hasSlots());
-    if (hasOthers && !work.frame.looks() && Purposes.mayRestore(work.loop.body(), work.frame.module())) {
+    if (hasOthers && !work.frame.looks() && (Purposes.mayRestore(work.loop.body(), work.frame.module())
+        || run.ledger().state().hasScopeUnder(work.frame.place()))) {
       failure.reportBeforeRestoring(run.reporter(), node);
     }
   }

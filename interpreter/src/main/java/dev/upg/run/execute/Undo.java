@@ -103,14 +103,14 @@ final class Undo {
     ledger.startOver();
   }
 
-  /** A scope is around the later scopes of its {@code with}, and around the block. */
+  /** A scope is around the later scopes of its {@code with}, and around the block. Those of one list go by when they were entered. */
   private static boolean isInside(Place inner, Place outer) {
     if (inner.isUnder(outer)) {
       return !inner.equals(outer);
     }
     return outer.steps().getLast() instanceof Step.Scope scope && inner.isUnder(outer.parent())
         && inner.depth() >= outer.depth()
-        && !(inner.steps().get(outer.depth() - 1) instanceof Step.Scope other && other.index() < scope.index());
+        && !(inner.steps().get(outer.depth() - 1) instanceof Step.Scope other && other.index() <= scope.index());
   }
 
   private Retrace retrace() {

@@ -77,7 +77,7 @@ final class Confirmations {
 
   /** What it confirmed inside its scope may undo itself. */
   void lapsed(Place gate) {
-    withdraw(gate, gate.around(Step.Part.BODY::equals).getLast());
+    withdraw(gate, tree.lapsedBlock(gate));
     doubt(gate);
   }
 

@@ -212,6 +212,7 @@ final class Fold {
     probes(entered.place()).forEach(probe -> probe.isPinned = true);
     state.scope = new PlaceState.Scope(entered, state.scope == null ? index : state.scope.index());
     state.failure = "";
+    state.wasEntered = true;
     scopes.add(state);
     reopening.stopLeaving(state);
     reopening.returnTo(entered.place());
@@ -257,7 +258,7 @@ final class Fold {
     var state = tree.at(place);
     tree.path(place).forEach(block -> block.unsure.removeIf(other -> other.place().equals(place)));
     if (gate.verdict() == Verdict.UNSURE) {
-      tree.at(place.around(Part.BODY::equals).getLast()).unsure.add(gate);
+      tree.at(tree.lapsedBlock(place)).unsure.add(gate);
       return;
     }
     state.check = new PlaceState.Check(gate, index);

@@ -218,7 +218,7 @@ public final class History {
     return checks(block).filter(Check::held).map(Check::gate).filter(gate -> {
       var check = gate.place();
       return !check.after(block.depth()).isOfScope()
-          && check.around(Part.BODY::equals).stream().noneMatch(inner -> inner.isUnder(block) && isDone(inner.parent()))
+          && tree.scopedBlocks(check).stream().noneMatch(inner -> inner.isUnder(block) && isDone(inner.parent()))
           && tree.under(check.branch().isUnder(block) ? check.branch() : block).stream()
               .anyMatch(state -> state.change().isPresent()
                   && (state.place.isUnder(check) || (state.place.isBefore(check) && state.answer != null)));
@@ -338,6 +338,11 @@ public final class History {
   public synchronized List<Entry.ScopeEntered> scopes() {
     return tree.all().stream().flatMap(state -> Stream.ofNullable(state.scope))
         .sorted(Comparator.comparingInt(PlaceState.Scope::index)).map(PlaceState.Scope::entered).toList();
+  }
+
+  /** The scopes that a {@code with} has ever entered, in the order in which it first reached them. */
+  public synchronized List<Place> scopesOf(Place with) {
+    return tree.scopesOf(with);
   }
 
   public synchronized Optional<Entry.ScopeEntered> scope(Place place) {

@@ -89,6 +89,8 @@ final class PlaceState {
   Scope scope;
   /** Why the latest process couldn't restore it; may be empty. */
   String failure = "";
+  /** Stays true after it is restored. */
+  boolean wasEntered;
   Leaving leaving = Leaving.NO;
 
   // A loop

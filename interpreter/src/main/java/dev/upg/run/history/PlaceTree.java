@@ -138,6 +138,23 @@ final class PlaceTree {
         .isPresent());
   }
 
+  /** The scopes that a {@code with} has ever entered, in the order in which it first reached them. */
+  List<Place> scopesOf(Place with) {
+    return find(with).stream().flatMap(state -> state.children().stream()).filter(scope -> scope.wasEntered)
+        .map(scope -> scope.place).toList();
+  }
+
+  /** The blocks around a place whose {@code with} has entered a scope, the outermost first. Any other is a plain block. */
+  List<Place> scopedBlocks(Place place) {
+    return place.around(Step.Part.BODY::equals).stream().filter(body -> !scopesOf(body.parent()).isEmpty()).toList();
+  }
+
+  /** The innermost of those around a check that has lapsed. An edit may have removed its scopes since. */
+  Place lapsedBlock(Place gate) {
+    var blocks = scopedBlocks(gate);
+    return (blocks.isEmpty() ? gate.around(Step.Part.BODY::equals) : blocks).getLast();
+  }
+
   /** Whether a scope around a check has been left since its verdict, after its block had completed. */
   boolean isLeftAfter(Place gate) {
     return find(gate).map(state -> state.check)

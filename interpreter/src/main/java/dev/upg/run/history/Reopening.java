@@ -224,7 +224,7 @@ record Reopening(PlaceTree tree) {
   /** The run has to reach a place again, with the scopes around it in force, and with what was checked in them. */
   void reopen(Place place) {
     returnTo(place);
-    for (var body : place.parent().around(Part.BODY::equals)) {
+    for (var body : tree.scopedBlocks(place.parent())) {
       var scopes = tree.at(body.parent()).children().stream()
           .filter(scope -> scope.place.endsWith(Step.Scope.class::isInstance)).flatMap(scope -> scope.all().stream())
           .toList();

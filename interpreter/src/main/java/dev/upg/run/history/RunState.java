@@ -322,4 +322,19 @@ public final class RunState {
         ? new Health(last.at(), Optional.empty(), last.text() + " holds, but " + Names.of(down) + " may be down")
         : last;
   }
+
+  /** Whether the statement here is a {@code with} that has ever entered a scope. */
+  public synchronized boolean hasEntered(Place statement) {
+    return !fold.tree.scopesOf(statement).isEmpty();
+  }
+
+  /** Whether a place is in the block of such a {@code with}. */
+  public synchronized boolean isInScopedBlock(Place place) {
+    return !fold.tree.scopedBlocks(place).isEmpty();
+  }
+
+  /** Whether a scope is in force under a place. */
+  public synchronized boolean hasScopeUnder(Place place) {
+    return fold.scopes.stream().anyMatch(scope -> scope.place.isUnder(place));
+  }
 }

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 public record Place(List<Step> steps) implements Comparable<Place> {
   public static final Place ROOT = new Place(List.of());
   private static final Pattern STEP = Pattern.compile("\\[([^]#]*)(?:#(\\d+))?]|#(\\d+)|/([^/\\[#]+)");
+  /** 0.3.0 reads this as a call. */
+  private static final Pattern SCOPE_OF_ITEM = Pattern.compile("scope(\\d+):([^~]*)~(\\d+)");
   private static final Pattern ESCAPE = Pattern.compile("%([0-9a-f]{2})");
   /** A journal repeats few steps very often. */
   private static final Map<String, Step> PARSED = new ConcurrentHashMap<>();
@@ -36,14 +38,17 @@ public record Place(List<Step> steps) implements Comparable<Place> {
 
   private static Step step(MatchResult found) {
     if (found.group(1) != null) {
-      var name = ESCAPE.matcher(found.group(1))
-          .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
-      return new Step.Item(name, found.group(2) == null ? 0 : Integer.parseInt(found.group(2)));
+      return new Step.Item(unescaped(found.group(1)), found.group(2) == null ? 0 : Integer.parseInt(found.group(2)));
     }
     if (found.group(3) != null) {
       return new Step.Effect(Integer.parseInt(found.group(3)));
     }
     var word = found.group(4);
+    var scope = SCOPE_OF_ITEM.matcher(word);
+    if (scope.matches()) {
+      return new Step.Scope(Integer.parseInt(scope.group(1)),
+          Optional.of(new Step.Item(unescaped(scope.group(2)), Integer.parseInt(scope.group(3)))));
+    }
     var stem = word.replaceFirst("\\d+$", "");
     if (stem.equals(word)) {
       return Step.Part.valueOf(word.toUpperCase(Locale.ROOT));
@@ -63,12 +68,18 @@ public record Place(List<Step> steps) implements Comparable<Place> {
       case Step.Statement(var index) -> "/" + index;
       case Step.Item(var name, var number) -> "[" + escaped(name) + (number == 0 ? "" : "#" + number) + "]";
       case Step.Part part -> "/" + part.name().toLowerCase(Locale.ROOT);
-      case Step.Scope(var index) -> "/scope" + index;
+      case Step.Scope(var index, var item) ->
+        "/scope" + index + item.map(one -> ":" + escaped(one.name()) + "~" + one.number()).orElse("");
       case Step.Call(var function, var count) -> "/" + function + "~" + count;
       case Step.Effect(var count) -> "#" + count;
       case Step.Removed(var revision) -> "/gone-" + revision;
       case Step.Global(var name) -> name;
     };
+  }
+
+  private static String unescaped(String name) {
+    return ESCAPE.matcher(name)
+        .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
   }
 
   private static String escaped(String name) {
@@ -216,7 +227,8 @@ public record Place(List<Step> steps) implements Comparable<Place> {
   /** The statement in the sources: the same for every item, and for each of its effects. */
   public Place pattern() {
     return new Place(steps.stream().filter(step -> !(step instanceof Step.Effect))
-        .map(step -> step instanceof Step.Item ? Step.Item.ANY : step).toList());
+        .map(step -> step instanceof Step.Item ? Step.Item.ANY : step)
+        .map(step -> step instanceof Step.Scope scope ? new Step.Scope(scope.index()) : step).toList());
   }
 
   /** Only the statements and functions on the way here, which a plan and a run have in common. */

@@ -110,13 +110,17 @@ public record Renumbering(Map<Place, Place> places, Collection<Place> again, Col
       return place;
     }
     // A removed place has its items twice: in what is still around it, and in its whole old place.
-    var items = place
-        .after(place.around(Step.Removed.class::isInstance).stream().mapToInt(Place::depth).max().orElse(0)).items();
+    var old = place.after(place.around(Step.Removed.class::isInstance).stream().mapToInt(Place::depth).max().orElse(0));
+    var withItems = old.steps().stream().filter(step -> step instanceof Step.Item || step instanceof Step.Scope).toList();
     var steps = new ArrayList<Step>();
     int next = 0;
     for (var step : moved.steps()) {
       next = step instanceof Step.Removed ? 0 : next;
-      steps.add(step instanceof Step.Item ? items.get(next++).steps().getLast() : step);
+      steps.add(switch (step) {
+        case Step.Item any -> withItems.get(next++);
+        case Step.Scope scope -> new Step.Scope(scope.index(), ((Step.Scope) withItems.get(next++)).item());
+        default -> step;
+      });
     }
     place.steps().stream().filter(Step.Effect.class::isInstance).forEach(steps::add);
     return new Place(steps);

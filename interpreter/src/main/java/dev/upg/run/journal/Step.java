@@ -1,5 +1,7 @@
 package dev.upg.run.journal;
 
+import java.util.Optional;
+
 /** One step of a {@link Place}. */
 public sealed interface Step {
   /** A statement, by its index in its block. */
@@ -21,8 +23,16 @@ public sealed interface Step {
     BODY, ELSE, RESCUE, ALWAYS, ENTER, LEAVE
   }
 
-  /** A scope, by its index in its {@code with}. */
-  record Scope(int index) implements Step {}
+  /**
+   * A scope, by its index in its {@code with}.
+   *
+   * @param item of its list: the name of a node, or the fingerprint of another value. It is no turn of a loop
+   */
+  record Scope(int index, Optional<Item> item) implements Step {
+    public Scope(int index) {
+      this(index, Optional.empty());
+    }
+  }
 
   /** A call, by how often its statement has called the function before. */
   record Call(String function, int count) implements Step {}

@@ -32,10 +32,11 @@ public sealed interface PlanItem {
    * @param directory where, when that isn't the login's
    * @param stdin what it reads, secrets hidden
    * @param timeout after which it is ended
+   * @param retry that clause, with its values
    * @param target what it changes: the node, or "the cluster"
    */
   record Change(String node, String text, Optional<String> user, Optional<String> directory, Optional<String> stdin,
-      Duration timeout, String target, Optional<String> since) implements PlanItem {}
+      Duration timeout, Optional<String> retry, String target, Optional<String> since) implements PlanItem {}
 
   /**
    * What would be waited for.

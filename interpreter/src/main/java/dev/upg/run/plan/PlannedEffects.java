@@ -46,10 +46,10 @@ record PlannedEffects(RunServices run, Foresight foresight) implements Effects {
       var input = request.stdin().map(reporter::hideSecrets)
           .or(() -> request.upload().map(upload -> "the file " + upload.file()));
       foresight.tell(new PlanItem.Change(node, text, request.user(), request.directory().map(reporter::hideSecrets),
-          input, effect.timeout(), target, foresight.seen().or(foresight::choice)));
+          input, effect.timeout(), effect.retry().shown(), target, foresight.seen().or(foresight::choice)));
     } else {
       foresight.tell(new PlanItem.Change(node, text, Optional.empty(), Optional.empty(), Optional.empty(),
-          effect.timeout(), target, foresight.choice()));
+          effect.timeout(), Optional.empty(), target, foresight.choice()));
     }
     if (meaning.takesDown()) {
       site.node().ifPresent(foresight.restarted()::add);

@@ -1,6 +1,5 @@
 package dev.upg.run.plan;
 
-import dev.upg.language.check.EnterNames;
 import dev.upg.language.check.PositionCalls;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.library.LibrarySource;
@@ -8,7 +7,6 @@ import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
-import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
@@ -18,8 +16,6 @@ import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Site;
-import dev.upg.run.eval.Calls;
-import dev.upg.run.eval.Caption;
 import dev.upg.run.eval.Context;
 import dev.upg.run.eval.DownNodes;
 import dev.upg.run.eval.Environment;
@@ -181,7 +177,7 @@ final class Planner implements Interpreter {
       case Statement.Require require -> require(require, frame);
       case Statement.Ensure ensure -> ensure(ensure, frame);
       case Statement.Guard guard -> guard(guard, frame);
-      case Statement.With with -> with(with, 0, frame);
+      case Statement.With with -> new PlannedScopes(foresight, with, frame).foresee(0);
       case Statement.Step step -> {
         var title = foresight.traced(() -> reporter.hideSecrets(Evaluator.text(step.title(), frame)));
         yield foresight.block(Block.Kind.STEP, title.value(),
@@ -337,51 +333,8 @@ final class Planner implements Interpreter {
     });
   }
 
-  private Optional<Value> with(Statement.With with, int index, Frame frame) {
-    if (index == with.scopes().size()) {
-      return frame.then(Step.Part.BODY).run(with.body());
-    }
-    var call = (Expression.Call) with.scopes().get(index);
-    if (frame.module().called(call).orElseThrow().isAbsentScope()) {
-      return with(with, index + 1, frame);
-    }
-    var shown = shown(call.span());
-    var scope = (Declaration.Scope) frame.module().resolution(call).function().orElseThrow().declaration();
-    Frame inside;
-    try {
-      inside = Calls.insideScope(call, frame);
-    } catch (NotKnown unknown) {
-      return foresight.block(Block.Kind.SCOPE, shown, origin(frame), Optional.of(unknown.since()),
-          () -> with(with, index + 1, frame));
-    }
-    var facts = new LinkedHashMap<>(origin(inside));
-    var entered = inside.inner();
-    EnterNames.of(scope).forEach(name -> inside.environment().set(name, Value.NONE));
-    return foresight.block(items -> new Block(Block.Kind.SCOPE, shown, facts, items, Optional.empty()), () -> {
-      try {
-        inside.run(scope.before());
-        scope.enterText().ifPresent(text -> facts.put(Block.TEXT, Caption.text(scope.enterText(), inside)));
-        scope.leaveText().ifPresent(text -> facts.put(Block.RESTORES, Caption.text(scope.leaveText(), inside)));
-        foresight.block(Block.Kind.ENTER, "", reentry(scope), Optional.empty(),
-            () -> entered.then(Step.Part.ENTER).inScope().run(scope.enter().statements()));
-      } catch (Failure failure) {
-        throw failure.calledAt(call.span());
-      }
-      var returned = with(with, index + 1, frame);
-      foresight.block(Block.Kind.LEAVE, "", scope.staysOnFailure() ? Map.of("on failure", "skip") : Map.of(), Optional
-          .empty(),
-          () -> entered.then(Step.Part.LEAVE).inScope().shield().run(scope.leave()));
-      return returned;
-    });
-  }
-
-  private static Map<String, String> origin(Frame frame) {
+  static Map<String, String> origin(Frame frame) {
     return frame.isInLibrary() ? Map.of(Block.LIBRARY, "true") : Map.of();
-  }
-
-  private static Map<String, String> reentry(Declaration.Scope scope) {
-    return scope.reentry().map(again -> Map.of("on resume", again.unless().map(held -> "ensure " + Lines.oneLine(held
-        .span().text())).orElse("rerun"))).orElse(Map.of());
   }
 
   /** What it repeats is planned only if the run is certain to need it. */

@@ -73,7 +73,11 @@ public final class Wording {
         hasCommand |= record instanceof Expression.RemoteCommand;
         text.append(record.getClass().getSimpleName()).append('(');
         for (var component : record.getClass().getRecordComponents()) {
-          read(value(record, component));
+          var value = value(record, component);
+          // Journals have fingerprints of commands from before that clause.
+          if (!component.getName().equals("retry") || !value.equals(Optional.empty())) {
+            read(value);
+          }
         }
         text.append(')');
       }

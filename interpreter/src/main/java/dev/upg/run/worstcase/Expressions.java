@@ -8,6 +8,7 @@ import dev.upg.language.tree.TemplatePart;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Limits;
+import dev.upg.run.effect.RetryPolicy;
 import dev.upg.run.eval.Arithmetic;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -325,7 +326,22 @@ record Expressions(Analysis analysis) {
     var limit = command.timeout().map(timeout -> evaluate(timeout, place))
         .orElseGet(() -> constant(new Value.Time(Limits.COMMAND)));
     var longest = limit.value().asTime();
-    return parts.plus(limit.time())
-        .plus(command.changes() ? place.around().guards().plus(longest) : place.around().probe(longest));
+    var once = command.changes() ? place.around().guards().plus(longest) : longest;
+    var all = once;
+    if (command.retry().isPresent()) {
+      var retry = command.retry().get();
+      var count = evaluate(retry.count(), place);
+      var pause = retry.every().map(every -> evaluate(every, place))
+          .orElseGet(() -> constant(new Value.Time(RetryPolicy.DEFAULT_PAUSE)));
+      parts = parts.plus(count.time()).plus(pause.time());
+      all = once.plus(pause.value().asTime().plus(once).times(retries(count.value(), retry)));
+    }
+    return parts.plus(limit.time()).plus(command.changes() ? all : place.around().probe(all));
+  }
+
+  private static Count retries(AbstractValue count, Expression.Retry retry) {
+    return count instanceof AbstractValue.Known(var possible)
+        ? new Count.AtMost(present(possible).stream().mapToLong(one -> ((Value.Int) one).value()).max().orElse(0))
+        : new Count.Named(count.shown().orElseGet(() -> Texts.oneLine(retry.count().span())) + " retries");
   }
 }

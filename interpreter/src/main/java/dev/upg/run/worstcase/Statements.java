@@ -50,7 +50,7 @@ record Statements(Analysis analysis) {
         expressions.time(require.condition(), place).plus(expressions.time(require.message(), place));
       case Statement.Ensure ensure -> ensure(ensure, place);
       case Statement.Guard guard -> guard(guard, place);
-      case Statement.With with -> with(with, 0, place);
+      case Statement.With with -> with(with, place);
       case Statement.Step step -> expressions.time(step.title(), place).plus(run(step.body(), place));
       case Statement.Try attempt -> attempt(attempt, place);
       case Statement.If branch -> branch(branch, place);
@@ -132,27 +132,56 @@ record Statements(Analysis analysis) {
         .plus(run(guard.body(), place.guarded(check)));
   }
 
-  private TimeBound with(Statement.With with, int index, Place place) {
-    if (index == with.scopes().size()) {
-      return run(with.body(), analysis.limited.inBodyOf(with, place));
+  /** The time of a scope's own code, and whether it may be entered at all. */
+  record ScopeTime(TimeBound time, boolean mayEnter) {}
+
+  private TimeBound with(Statement.With with, Place place) {
+    var time = TimeBound.ZERO;
+    boolean mayEnter = false;
+    for (int i = 0; i < with.scopes().size(); i++) {
+      var call = (Expression.Call) with.scopes().get(i);
+      var scope = with.list(i).map(list -> forItems(call, list, place)).orElseGet(() -> called(call, place));
+      time = time.plus(scope.time());
+      mayEnter |= scope.mayEnter();
     }
-    var call = (Expression.Call) with.scopes().get(index);
+    return time.plus(run(with.body(), mayEnter ? analysis.limited.inBodyOf(with, place) : place));
+  }
+
+  private ScopeTime forItems(Expression.Call call, Statement.ScopeList each, Place place) {
+    var items = analysis.expressions.evaluate(each.items(), place);
+    var list = items.value().asList(any -> true);
+    if (list.count().equals(new Count.AtMost(0))) {
+      return new ScopeTime(items.time(), false);
+    }
+    var one = called(call, place.with(each.variable().text(), list.item()));
+    return new ScopeTime(items.time().plus(one.time().times(list.count())), one.mayEnter());
+  }
+
+  private ScopeTime called(Expression.Call call, Place place) {
     var resolution = place.module().resolution(call);
     var function = resolution.function().orElseThrow();
     var arguments = analysis.expressions.arguments(resolution, place);
     var inside = analysis.calls.inside(function, Evaluated.values(arguments), place.around());
-    return Evaluated.total(arguments).plus(scope((Declaration.Scope) function.declaration(), inside))
-        .plus(with(with, index + 1, place));
+    var own = scope((Declaration.Scope) function.declaration(), inside);
+    return new ScopeTime(Evaluated.total(arguments).plus(own.time()), own.mayEnter());
   }
 
   /** Beginning, entering and leaving, which no wait cuts short. */
-  TimeBound scope(Declaration.Scope scope, Place inside) {
+  ScopeTime scope(Declaration.Scope scope, Place inside) {
     var before = run(scope.before(), inside);
+    if (scope.condition().isPresent()) {
+      var condition = analysis.expressions.evaluate(scope.condition().get(), inside);
+      before = before.plus(condition.time());
+      if (!condition.value().truth().orElse(true)) {
+        return new ScopeTime(before, false);
+      }
+    }
     EnterNames.of(scope).forEach(name -> inside.names().put(name, new AbstractValue.Unknown(name)));
     // A resumed run knows what was looked up before, and asks this instead.
     var held = analysis.expressions.time(scope.reentry().flatMap(Declaration.Reentry::unless), inside);
     var blocks = inside.within(Place.Work.OTHER);
-    return before.max(held).plus(run(scope.enter(), blocks)).plus(run(scope.leave(), blocks.shielded()));
+    return new ScopeTime(before.max(held).plus(run(scope.enter(), blocks)).plus(run(scope.leave(), blocks.shielded())),
+        true);
   }
 
   private TimeBound attempt(Statement.Try attempt, Place place) {

@@ -102,7 +102,7 @@ public final class WorstCase {
     var arguments = function.signature().parameters().stream()
         .<AbstractValue>map(parameter -> new AbstractValue.Named(parameter.name())).toList();
     return function.declaration() instanceof Declaration.Scope scope
-        ? alone.statements.scope(scope, alone.calls.inside(function, arguments, Place.Around.NOTHING))
+        ? alone.statements.scope(scope, alone.calls.inside(function, arguments, Place.Around.NOTHING)).time()
         : alone.calls.call(function, arguments, function.declaration().span(), Place.Around.NOTHING).time();
   }
 

@@ -47,6 +47,7 @@ public final class PlanJson {
     change.directory().ifPresent(directory -> json.put("directory", directory));
     change.stdin().ifPresent(stdin -> json.put("stdin", stdin));
     json.put("timeoutMillis", change.timeout().toMillis());
+    change.retry().ifPresent(retry -> json.put("retry", retry));
   }
 
   private static void wait(ObjectNode json, PlanItem.Wait wait) {

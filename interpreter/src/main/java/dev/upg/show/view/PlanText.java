@@ -83,6 +83,7 @@ public final class PlanText {
     var around = new ArrayList<String>();
     change.user().ifPresent(user -> around.add("as " + Cells.oneLine(user)));
     change.directory().ifPresent(directory -> around.add("in " + Cells.oneLine(directory)));
+    change.retry().ifPresent(around::add);
     var where = Cells.visible(change.node()) + (around.isEmpty() ? "" : " " + String.join(" ", around)) + "  ";
     if (!whole) {
       line(depth, Mark.CHANGES, Style.PLAIN, where + Words.command(change.text(), change.stdin(), screen), "",

@@ -79,6 +79,7 @@ public final class RandomTrees {
             doc());
       }
       case 2 -> new Declaration.Scope(NOWHERE, name(), parameters(), some(2, () -> statement(1)),
+          maybe(() -> expression(1)),
           maybe(() -> new Declaration.Reentry(maybe(() -> expression(2)))), maybe(() -> template(1)), block(2),
           random.nextBoolean(), maybe(() -> template(1)), block(2),
           doc());
@@ -164,7 +165,8 @@ public final class RandomTrees {
       case 9 -> new Statement.Guard(NOWHERE, expression(2), Optional.of(expression(1)), maybe(() -> expression(1)),
           block(depth));
       case 10 -> new Statement.With(NOWHERE,
-          Stream.generate(() -> expression(2)).limit(1 + random.nextInt(2)).toList(), block(depth));
+          Stream.generate(() -> expression(2)).limit(1 + random.nextInt(2)).toList(),
+          maybe(() -> new Statement.ScopeList(NOWHERE, 0, name(), expression(1))).stream().toList(), block(depth));
       case 11 -> new Statement.Step(NOWHERE, expression(1), block(depth));
       case 12 -> attempt(depth);
       case 13 -> new Statement.If(NOWHERE, expression(2), block(depth), maybe(() -> block(depth)));
@@ -247,6 +249,7 @@ public final class RandomTrees {
     return new Expression.RemoteCommand(NOWHERE, changes, expression(depth), maybe(() -> expression(depth)),
         maybe(() -> expression(depth)), maybe(() -> expression(depth)), maybe(() -> expression(depth)),
         maybe(() -> expression(depth)), maybe(() -> expression(depth)),
+        maybe(() -> new Expression.Retry(new Expression.IntLiteral(NOWHERE, 3), maybe(() -> expression(depth)))),
         changes ? maybe(() -> one(List.of(OnResume.values()))) : Optional.empty(), template(depth), List.of());
   }
 

@@ -3,12 +3,13 @@ package dev.upg.language.tree;
 import dev.upg.language.tree.Expression.Binary;
 import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.Expression.UnaryOperator;
-
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 
 /** A tree as a program: one statement a line, no indentation, parentheses only where the tree needs them. */
 public final class SourcePrinter {
@@ -77,6 +78,7 @@ public final class SourcePrinter {
       case Declaration.Function function -> function(function);
       case Declaration.Scope scope -> "scope " + scope.name().text() + parameters(scope.parameters()) + " {\n"
           + each(scope.before(), "", statement -> statement(statement) + "\n") + "enter "
+          + maybe(scope.condition(), condition -> "if " + expression(condition) + " ")
           + maybe(scope.reentry(),
               again -> "on resume " + again.unless().map(held -> "ensure " + expression(held) + " ").orElse(
                   "rerun "))
@@ -154,7 +156,8 @@ public final class SourcePrinter {
           + maybe(guard.every(), every -> " every " + expression(every))
           + maybe(guard.message(), text -> " else " + expression(text)) + " " + block(guard.body());
       case Statement.With with ->
-        "with " + each(with.scopes(), ", ", SourcePrinter::expression) + " " + block(with.body());
+        "with " + each(IntStream.range(0, with.scopes().size()).boxed().toList(), ", ", i -> scope(with, i))
+            + " " + block(with.body());
       case Statement.Step step -> "step " + expression(step.title()) + " " + block(step.body());
       case Statement.Try attempt -> "try " + block(attempt.body())
           + maybe(attempt.rescue(), rescue -> " rescue " + rescue.error().text() + " " + block(rescue.body()))
@@ -266,10 +269,17 @@ public final class SourcePrinter {
         + at(level.tighter(), binary.right());
   }
 
+  private static String scope(Statement.With with, int index) {
+    return expression(with.scopes().get(index))
+        + maybe(with.list(index), list -> " foreach " + list.variable().text() + " in " + expression(list.items()));
+  }
+
   private static String command(Expression.RemoteCommand command) {
     return (command.changes() ? "remote " : "probe ") + at(Level.POSTFIX, command.node())
         + clause("as", command.user()) + clause("in", command.directory()) + clause("env", command.environment())
         + clause("stdin", command.stdin()) + clause("timeout", command.timeout()) + clause("accept", command.accept())
+        + maybe(command.retry(),
+            retry -> " retry " + at(Level.POSTFIX, retry.count()) + " times" + clause("every", retry.every()))
         + maybe(command.onResume(), SourcePrinter::onResume) + " " + template(command.command());
   }
 
