@@ -35,6 +35,7 @@ final class ArgumentChecker {
   /** The argument for each parameter. */
   private final List<Optional<Expression>> placed;
   private final Map<String, Type> bindings = new HashMap<>();
+  private boolean hasSecret;
 
   private ArgumentChecker(Expression.Call call, CheckedFunction function, Context context) {
     this.call = call;
@@ -66,10 +67,24 @@ final class ArgumentChecker {
     // Lambdas last: what they are given is known only from the other arguments.
     lambdas.forEach(this::checkLambda);
     ordered();
+    plain();
     Constants.arguments(function, placed, context);
     refuseInDefault();
     context.module().resolve(call, new Resolution(Optional.of(function), placed, signature.kind().effect()));
-    return Types.substitute(signature.result(), bindings);
+    return result();
+  }
+
+  /** A native function that returns a {@code string_or_secret} returns a secret only if it gets one. */
+  private Type result() {
+    var declared = function.signature().result();
+    if (declared == Simple.STRING_OR_SECRET && isNative() && !function.isMember()) {
+      return hasSecret ? Simple.SECRET : Simple.STRING;
+    }
+    return Types.substitute(declared, bindings);
+  }
+
+  private boolean isNative() {
+    return function.declaration() instanceof Declaration.Function written && written.isNative();
   }
 
   private Type type(Expression value, Signature.Parameter parameter) {
@@ -93,6 +108,16 @@ final class ArgumentChecker {
     }
   }
 
+  /** The library's type variable {@code Plain} stands for types that hold no secret. */
+  private void plain() {
+    var type = bindings.getOrDefault("Plain", Simple.UNKNOWN);
+    if (Types.holds(type, Types::isSecret)) {
+      context.report(atCallee(Code.SECRET_SHOWN, name() + " can't take a value that contains a secret",
+          "called with " + TypeErrors.a(type))
+          .help("Pass the value to `json.write`, whose result is then a secret. To mix types, use a `record`."));
+    }
+  }
+
   /** A default can't call a function of the playbook itself. */
   private void refuseInDefault() {
     if (context.allowed().reason() == Allowed.Reason.DEFAULT && function.module().isPlaybook()
@@ -105,6 +130,7 @@ final class ArgumentChecker {
   }
 
   private void fit(Expression value, Type actual, Signature.Parameter parameter) {
+    hasSecret |= Types.holds(actual, Types::isSecret);
     Types.bind(parameter.type(), actual, bindings);
     var wanted = Types.substitute(parameter.type(), bindings);
     if (!Types.accepts(wanted, actual)) {
@@ -117,7 +143,7 @@ final class ArgumentChecker {
   private void checkLambda(Signature.Parameter parameter, Expression.Lambda lambda) {
     if (parameter.type() instanceof Type.FunctionOf(var parameters, var result)) {
       var given = parameters.stream().map(p -> Types.substitute(p, bindings)).toList();
-      var place = function.declaration() instanceof Declaration.Function written && written.isNative()
+      var place = isNative()
           ? context
           : context.with(context.allowed().lambda(function.qualifiedName(), declared(parameter)));
       var actual = ExpressionChecker.lambda(lambda, given, Types.substitute(result, bindings), place);

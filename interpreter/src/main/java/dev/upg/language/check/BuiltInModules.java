@@ -20,7 +20,7 @@ public final class BuiltInModules {
         case BOOL, VERSION -> Optional.of("core");
         case DURATION -> Optional.of("time");
         case JSON -> Optional.of("json");
-        case SECRET, COMMAND_RESULT, NOTHING, NONE, UNKNOWN, NEVER -> Optional.empty();
+        case SECRET, STRING_OR_SECRET, COMMAND_RESULT, NOTHING, NONE, UNKNOWN, NEVER -> Optional.empty();
       };
       case Type.Literals ignored -> Optional.of("text");
       case Type.ListOf ignored -> Optional.of("list");

@@ -65,7 +65,7 @@ final class CommandChecker {
 
   private static void textOrSecret(Expression expression, String purpose, Context context) {
     var type = ExpressionChecker.type(expression, context.condition(purpose, expression.span()));
-    if (type != Simple.SECRET && !Types.isText(type)) {
+    if (!Types.isTextOrSecret(type)) {
       context.report(TypeErrors.wrongType(expression, Simple.STRING, type, purpose));
     }
   }
@@ -80,7 +80,7 @@ final class CommandChecker {
     } else {
       var type = ExpressionChecker.type(environment, context);
       var texts = new Type.MapOf(Simple.STRING, Simple.STRING);
-      if (!Types.accepts(new Type.MapOf(Simple.STRING, Simple.SECRET), type) && !Types.accepts(texts, type)) {
+      if (!Types.accepts(new Type.MapOf(Simple.STRING, Simple.STRING_OR_SECRET), type)) {
         context.report(TypeErrors.wrongType(environment, texts, type, "the variables after `env`"));
       }
     }

@@ -97,7 +97,7 @@ final class ExpressionChecker {
     for (var part : template.parts()) {
       if (part instanceof TemplatePart.Hole hole) {
         var type = type(hole.expression(), context);
-        if (type == Simple.SECRET) {
+        if (Types.isSecret(type)) {
           secret = true;
           context.module().secretPart(template, hole.expression());
         } else if (!isRefused(hole.expression(), type, context)) {
@@ -187,8 +187,8 @@ final class ExpressionChecker {
         return Simple.UNKNOWN;
       }
     }
-    if (operator == BinaryOperator.ADD && (left == Simple.SECRET || right == Simple.SECRET)) {
-      context.module().secretPart(binary, left == Simple.SECRET ? binary.left() : binary.right());
+    if (operator == BinaryOperator.ADD && (Types.isSecret(left) || Types.isSecret(right))) {
+      context.module().secretPart(binary, Types.isSecret(left) ? binary.left() : binary.right());
     }
     if (operator == BinaryOperator.OR_ELSE && !(left instanceof Type.OptionalOf)
         && Narrowing.path(binary.left()).flatMap(context.variables()::narrowed).isPresent()) {
@@ -274,15 +274,24 @@ final class ExpressionChecker {
       var k = value(entry.key(), keyHint, context);
       var v = value(entry.value(), valueHint, context);
       var keys = Types.common(key, k);
-      // A map of the environment holds strings and secrets side by side.
-      var values = Types.common(value, v)
-          .or(() -> Optional.of(valueHint).filter(hint -> hint != Simple.UNKNOWN && Types.accepts(hint, v)));
+      var values = Types.common(value, v);
+      // Released playbooks mix the values of an environment: an entry of the wanted type gives the map that type.
+      if (valueHint != Simple.UNKNOWN && Types.accepts(valueHint, v)
+          && (values.isEmpty() || Operators.mixesSecrets(value, v))) {
+        if (Types.holds(value, Types::isSecret) && !Types.holds(valueHint, Types::isSecret)) {
+          context.report(Diagnostic.warning(Code.SECRET_SHOWN, "This map has a secret, but is used as "
+              + TypeErrors.a(wanted), map.span(), "only `env` and `stdin` can use the secret")
+              .help("Declare the map's values as `string_or_secret`."));
+        }
+        values = Optional.of(valueHint);
+      }
       if (keys.isEmpty() || values.isEmpty()) {
         var error = Diagnostic.error(Code.NO_COMMON_TYPE, "All entries in a map must have the same type", entry.span(),
             "this maps `" + k + "` to `" + v + "`").related(map.entries().getFirst().span(),
                 "this maps `" + key + "` to `" + value + "`");
         return context.refuse(
-            keys.isEmpty() ? error : error.help("To mix types, use a `record`, or wrap each value in `json.of(…)`."));
+            keys.isEmpty() ? error : error.help("To mix types, use a `record`"
+                + (Types.isSecret(value) || Types.isSecret(v) ? "." : ", or wrap each value in `json.of(…)`.")));
       }
       key = keys.get();
       value = values.get();

@@ -84,7 +84,7 @@ final class LoopChecker {
   }
 
   private static boolean isComparable(Type type) {
-    return !(type instanceof Type.FunctionOf) && type != Simple.NOTHING && type != Simple.SECRET;
+    return !(type instanceof Type.FunctionOf) && type != Simple.NOTHING && !Types.isSecret(type);
   }
 
   private static void apartBy(Expression shares, Context inner) {

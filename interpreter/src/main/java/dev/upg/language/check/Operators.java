@@ -83,7 +83,24 @@ final class Operators {
   }
 
   private static Optional<Type> comparable(Type left, Type right) {
-    return number(left) && number(right) ? Optional.of(left) : Types.common(left, right);
+    return number(left) && number(right) ? Optional.of(left) : alike(left, right);
+  }
+
+  /** The common type of values that can be equal. A string never equals a secret. */
+  private static Optional<Type> alike(Type left, Type right) {
+    return mixesSecrets(left, right) ? Optional.empty() : Types.common(left, right);
+  }
+
+  /** Whether one type may have a secret where the other has a string. */
+  static boolean mixesSecrets(Type left, Type right) {
+    var other = Types.present(right);
+    return switch (Types.present(left)) {
+      case Type.ListOf(var item) -> other instanceof Type.ListOf(var inner) && mixesSecrets(item, inner);
+      case Type.MapOf(var key, var value) ->
+        other instanceof Type.MapOf(var k, var v) && (mixesSecrets(key, k) || mixesSecrets(value, v));
+      case Type one -> !Types.isOpen(one) && !Types.isOpen(other)
+          && (Types.isSecret(one) ? Types.isText(other) : Types.isText(one) && Types.isSecret(other));
+    };
   }
 
   static boolean isComparison(BinaryOperator operator) {
@@ -94,16 +111,12 @@ final class Operators {
   }
 
   private static Optional<Type> sum(Type left, Type right) {
-    if (isTextOrSecret(left) && isTextOrSecret(right)) {
-      return Optional.of(left == Simple.SECRET || right == Simple.SECRET ? Simple.SECRET : Simple.STRING);
+    if (Types.isTextOrSecret(left) && Types.isTextOrSecret(right)) {
+      return Optional.of(Types.isSecret(left) || Types.isSecret(right) ? Simple.SECRET : Simple.STRING);
     }
     return left instanceof Type.ListOf && right instanceof Type.ListOf
         ? Types.common(left, right)
         : difference(left, right);
-  }
-
-  private static boolean isTextOrSecret(Type type) {
-    return type == Simple.SECRET || Types.isText(type);
   }
 
   private static Optional<Type> difference(Type left, Type right) {
@@ -128,8 +141,8 @@ final class Operators {
 
   private static boolean contains(Type item, Type container) {
     return switch (container) {
-      case Type.ListOf(var inner) -> Types.common(inner, item).isPresent();
-      case Type.MapOf(var key, var value) -> Types.common(key, item).isPresent();
+      case Type.ListOf(var inner) -> alike(inner, item).isPresent();
+      case Type.MapOf(var key, var value) -> alike(key, item).isPresent();
       case Type other -> Types.isText(other) && Types.isText(item);
     };
   }
@@ -161,7 +174,7 @@ final class Operators {
           : Diagnostic.error(Code.BAD_OPERANDS, "Unnecessary `??`", binary.left().span(),
               "this is " + TypeErrors.a(left) + ", which is never `none`").help("Remove `?? …`.");
       case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> {
-        var label = Types.common(left, right).isPresent() ? "values of this type can't be ordered" : sides;
+        var label = alike(left, right).isPresent() ? "values of this type can't be ordered" : sides;
         yield helped(Lines.sentence(both) + " can't be compared", label, binary, left, right);
       }
       default -> helped("Can't apply `" + symbol + "` to " + both, sides, binary, left, right);
@@ -191,7 +204,7 @@ final class Operators {
     if (Types.isText(left) && right instanceof Type.ListOf(var item) && item instanceof Type.NodeWith) {
       return diagnostic.help("Compare the nodes' names: `.map(node -> node.name)`.");
     }
-    if (left == Simple.SECRET && Types.isText(right) || right == Simple.SECRET && Types.isText(left)) {
+    if (Types.isSecret(left) && Types.isText(right) || Types.isSecret(right) && Types.isText(left)) {
       return diagnostic.help("A secret can only be compared with a secret.");
     }
     return left == Simple.JSON || right == Simple.JSON

@@ -88,6 +88,9 @@ final class ParameterChecker {
       context.error(Code.WRONG_TYPE, "A parameter can't be " + TypeErrors.a(type), at.span(),
           what + " can't be passed to a run",
           "Get nodes from a group in the `inventory` block. Pass JSON as a `string` and read it with `json.parse`.");
+    } else if (Types.holds(type, Type.Simple.STRING_OR_SECRET::equals)) {
+      context.error(Code.WRONG_TYPE, "A parameter can't be " + TypeErrors.a(type), at.span(),
+          what + " doesn't say whether to mask the value", "Use `secret` or `string`.");
     }
   }
 

@@ -100,10 +100,10 @@ final class TypeErrors {
           .help(
               "Use `.text()`, `.int()`, `.float()`, `.bool()`, `.items()`, `.entries()`, or `.get(\"…\")` for a field.");
     }
-    if (actual == Simple.SECRET) {
+    if (Types.isSecret(actual) && !Types.isSecret(Types.present(wanted))) {
       return Diagnostic.error(Code.SECRET_SHOWN, "A secret can't be used for " + purpose, span, label)
           .help(
-              "Secrets, and strings that contain them, can only be passed through `stdin` or `env`. This keeps them out of logs and process lists.");
+              "Secrets, and strings that contain them, can only go to `stdin`, `env` or a parameter that takes a secret. This keeps them out of logs and process lists.");
     }
     if (wanted instanceof Type.Literals literals && actual instanceof Type.Literals given) {
       var word = given.values().stream().filter(one -> !literals.values().contains(one)).findFirst().orElseThrow();
@@ -132,7 +132,7 @@ final class TypeErrors {
     if (quoted.filter(text -> isLiteral(text, wanted)).isPresent()) {
       return error.help("Remove the quotes: `" + quoted.get() + "`.");
     }
-    if ((wanted == Simple.STRING || wanted.equals(new Type.OptionalOf(Simple.STRING)))
+    if ((wanted == Simple.STRING || wanted == Simple.STRING_OR_SECRET || wanted.equals(new Type.OptionalOf(Simple.STRING)))
         && notShown(expression, actual).isEmpty()) {
       return error.help("Use string interpolation: `\"${" + span.text().lines().findFirst().orElse("…") + "}\"`.");
     }
@@ -195,8 +195,8 @@ final class TypeErrors {
           .help(askFirst(expression)));
       case Type.FunctionOf ignored -> Optional
           .of(Diagnostic.error(Code.WRONG_TYPE, "A function can't be used in a string", span, "this is " + a(type)));
-      case Simple.SECRET -> Optional.of(
-          Diagnostic.error(Code.SECRET_SHOWN, "A secret can't be part of a command", span, "this is a `secret`")
+      case Simple.SECRET, Simple.STRING_OR_SECRET -> Optional.of(
+          Diagnostic.error(Code.SECRET_SHOWN, "A secret can't be part of a command", span, "this is " + a(type))
               .help("Pass it through `stdin` or `env`, which keeps it out of logs and process lists."));
       case Simple.NOTHING ->
         Optional.of(Diagnostic.error(Code.WRONG_TYPE, "This expression returns no value", span, "no value"));
@@ -207,7 +207,7 @@ final class TypeErrors {
   }
 
   private static Optional<Diagnostic> notShownInside(Expression expression, Type type) {
-    if (Types.holds(type, part -> part == Simple.SECRET)) {
+    if (Types.holds(type, Types::isSecret)) {
       return Optional.of(Diagnostic.error(Code.SECRET_SHOWN, "A value that contains a secret can't be used in a string",
           expression.span(), "this is " + a(type)).help("Use only the fields or items you need."));
     }

@@ -29,6 +29,9 @@ import java.util.stream.Stream;
 /** Written types to types. Each {@code type} declaration is resolved once, on first use, so their order doesn't matter. */
 final class TypeResolver {
   private static final Map<String, Type> SIMPLE = simpleTypes();
+  /** Newer than some playbooks, so a file's own type of that name wins. */
+  private static final Map<String, Type> UNRESERVED = Map.of(Simple.STRING_OR_SECRET.toString(), Simple.STRING_OR_SECRET);
+
   /** What other languages call them. */
   private static final Map<String, String> FOREIGN = Map.ofEntries(Map.entry("str", "string"),
       Map.entry("String", "string"), Map.entry("text", "string"), Map.entry("integer", "int"),
@@ -173,9 +176,10 @@ final class TypeResolver {
           : Simple.UNKNOWN;
       default -> {
         var simple = Optional.ofNullable(SIMPLE.get(name)).or(() -> Optional.ofNullable(records.get(name)))
-            .or(() -> find(named.name()));
+            .or(() -> find(named.name())).or(() -> Optional.ofNullable(UNRESERVED.get(name)));
         if (simple.isEmpty()) {
           var known = new TreeSet<>(builtInNames());
+          known.addAll(UNRESERVED.keySet());
           known.addAll(records.keySet());
           known.addAll(aliases.keySet());
           diagnostics.add(Diagnostic.error(Code.UNKNOWN_TYPE, "Type `" + name + "` is not defined", named.name().span(),

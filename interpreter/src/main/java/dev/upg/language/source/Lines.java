@@ -1,9 +1,13 @@
 package dev.upg.language.source;
 
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Source text as it is quoted in messages and journals. */
 public final class Lines {
+  /** Longer input would push its command off a narrow screen. */
+  private static final int SHORT_INPUT = 24;
+
   private Lines() {}
 
   /** Joins the lines of a string that is continued with a backslash, as the parser does. */
@@ -28,6 +32,19 @@ public final class Lines {
   public static Optional<String> openingComment(String script) {
     return script.lines().map(String::strip).filter(line -> !line.isEmpty()).findFirst()
         .filter(line -> line.startsWith("# ")).map(line -> line.substring(2));
+  }
+
+  /** A command's input in one line. */
+  public static String typed(String input) {
+    return input.lines().map(Lines::squeezed).filter(line -> !line.isEmpty()).collect(Collectors.joining("; "));
+  }
+
+  /** A command with its {@link #typed} input. Long input comes last, so that shortening the line keeps the command. */
+  public static String withInput(String command, String typed) {
+    if (typed.isEmpty()) {
+      return command;
+    }
+    return typed.length() <= SHORT_INPUT ? typed + " | " + command : command + " < " + typed;
   }
 
   /** With a capital first letter. */

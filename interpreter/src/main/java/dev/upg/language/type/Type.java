@@ -14,6 +14,9 @@ public sealed interface Type {
   enum Simple implements Type {
     BOOL("bool"), INT("int"), FLOAT("float"), STRING("string"), DURATION("duration"), SIZE("size"), PERCENT(
         "percent"), VERSION("version"), PATH("path"), SECRET("secret"), JSON("json"), COMMAND_RESULT("command_result"),
+
+    /** Accepts both, and is as restricted as a secret. {@code secret} accepts no string, because nothing would mask it. */
+    STRING_OR_SECRET("string_or_secret"),
     /** Of a function that gives nothing back. */
     NOTHING("nothing"),
     /** Of the literal {@code none}. */

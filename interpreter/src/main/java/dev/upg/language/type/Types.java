@@ -30,6 +30,7 @@ public final class Types {
     return switch (wanted) {
       case OptionalOf(var item) -> actual == Simple.NONE
           || accepts(item, present(actual));
+      case Simple.STRING_OR_SECRET -> isTextOrSecret(actual);
       case Simple simple -> isTextual(simple) && (actual instanceof Literals || isTextual(actual));
       case Literals(var values) -> actual instanceof Literals(var some) && values.containsAll(some);
       case ListOf(var item) -> actual instanceof ListOf(var inner) && accepts(item, inner);
@@ -65,6 +66,9 @@ public final class Types {
       var all = new TreeSet<>(some);
       all.addAll(others);
       return Optional.of(new Literals(all));
+    }
+    if (isTextOrSecret(a) && isTextOrSecret(b)) {
+      return Optional.of(Simple.STRING_OR_SECRET);
     }
     if (a instanceof OptionalOf(var inner)) {
       return common(inner, b).map(Types::optional);
@@ -167,11 +171,20 @@ public final class Types {
     return switch (type) {
       case Simple simple -> switch (simple) {
         case INT, FLOAT, STRING, PATH, DURATION, SIZE, PERCENT, VERSION, BOOL, UNKNOWN, NEVER -> true;
-        case SECRET, JSON, COMMAND_RESULT, NOTHING, NONE -> false;
+        case SECRET, STRING_OR_SECRET, JSON, COMMAND_RESULT, NOTHING, NONE -> false;
       };
       case Literals ignored -> true;
       default -> false;
     };
+  }
+
+  /** Whether a value of the type may be a secret. */
+  public static boolean isSecret(Type type) {
+    return type == Simple.SECRET || type == Simple.STRING_OR_SECRET;
+  }
+
+  public static boolean isTextOrSecret(Type type) {
+    return isSecret(type) || isText(type);
   }
 
   public static boolean isText(Type type) {

@@ -158,6 +158,11 @@ public sealed interface Value {
     return Show.text(this);
   }
 
+  /** The same with a string in the place of each secret. It must be masked before it is shown or stored. */
+  default Value revealed() {
+    return mapped(part -> part instanceof Secret(var secret) ? text(secret) : part);
+  }
+
   /** This value and all that it contains. A node's variables aren't included. */
   default Stream<Value> parts() {
     Stream<Value> inside = switch (this) {

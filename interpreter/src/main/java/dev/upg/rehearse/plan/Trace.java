@@ -1,6 +1,7 @@
 package dev.upg.rehearse.plan;
 
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.language.source.Lines;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
@@ -132,7 +133,7 @@ public final class Trace {
         + command.text();
     return add(
         new Point(type, anchor.get() + " " + command.node() + " " + DIGITS.matcher(text).replaceAll(""), Place.ROOT,
-            quoted(text) + " on " + command.node()));
+            quoted(Lines.withInput(command.text(), Lines.typed(command.input().orElse("")))) + " on " + command.node()));
   }
 
   public synchronized Point internal(String text) {

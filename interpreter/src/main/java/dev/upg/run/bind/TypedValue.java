@@ -115,7 +115,7 @@ final class TypedValue {
           throw new NotOfType(e.getMessage());
         }
       }
-      case JSON, COMMAND_RESULT, NOTHING, NONE, UNKNOWN, NEVER -> throw unsettable(type);
+      case STRING_OR_SECRET, JSON, COMMAND_RESULT, NOTHING, NONE, UNKNOWN, NEVER -> throw unsettable(type);
     };
   }
 

@@ -40,7 +40,7 @@ final class DolphindbNatives {
       }
       boolean isTunnel = call.field(3, "way").show().equals("tunnel");
       var way = network.way(isTunnel, call.text(1), Math.toIntExact(call.integer(2)));
-      var login = new Login(call.field(3, "user").show(), ((Value.Secret) call.field(3, "password")).value(),
+      var login = new Login(call.field(3, "user").show(), call.field(3, "password").revealed().show(),
           ((Value.Bool) call.field(3, "tls")).value());
       var value = DolphindbConnection.evaluate(way, login, call.text(4), limit);
       return new Value.Json(Optional.ofNullable(value), "$");

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 
 /** Module {@code http}. */
@@ -38,7 +39,7 @@ final class HttpNatives {
     natives.put("http.host_responds", call -> call.look(new NativeEffect(node(call), "connect to " + site(call),
         call.duration(1), (network, limit) -> new Value.Bool(hostResponds(call, network)))));
     natives.put("http.basic", HttpNatives::basic);
-    natives.put("http.encode", call -> Value.text(HttpRequest.encode(call.text(0))));
+    natives.put("http.encode", call -> call.derived(HttpRequest.encode(call.revealed(0))));
   }
 
   /** {@code none} if the server doesn't respond. */
@@ -58,24 +59,24 @@ final class HttpNatives {
 
   private interface Reader { Value read(HttpReply reply) throws NativeFailure, InterruptedException; }
 
-  private static NativeEffect get(NativeCall call) {
+  private static NativeEffect get(NativeCall call) throws NativeFailure {
     var request = new Request("GET", call.text(1), "", Optional.empty());
     return effect(call, request, call.duration(2), reply -> Value.text(successful(call, request, reply).body()));
   }
 
-  private static NativeEffect post(NativeCall call) {
-    var request = new Request("POST", call.text(1), call.text(2), Optional.empty());
+  private static NativeEffect post(NativeCall call) throws NativeFailure {
+    var request = new Request("POST", call.text(1), call.revealed(2), Optional.empty());
     return effect(call, request, call.duration(3),
         reply -> json(call, site(call) + request.path, successful(call, request, reply).body()));
   }
 
-  private static NativeEffect query(NativeCall call) {
-    var request = new Request(call.text(2), call.text(1), call.text(3), call.optional(4));
+  private static NativeEffect query(NativeCall call) throws NativeFailure {
+    var request = new Request(call.text(2), call.text(1), call.revealed(3), call.optional(4));
     return effect(call, request, call.duration(5), HttpNatives::response);
   }
 
   private static Value change(NativeCall call) throws NativeFailure {
-    var request = new Request(call.text(1), call.text(2), call.text(3), call.optional(5));
+    var request = new Request(call.text(1), call.text(2), call.revealed(3), call.optional(5));
     var result = call.change(effect(call, request, call.duration(6), reply -> response(
         call.list(4).contains(new Value.Int(reply.status())) ? reply : successful(call, request, reply))));
     // A request that was skipped, or is only planned, has no response.
@@ -101,14 +102,18 @@ final class HttpNatives {
   }
 
   private static Value basic(NativeCall call) {
-    var login = call.text(0) + ":" + ((Value.Secret) call.argument(1)).value();
+    var login = call.text(0) + ":" + call.revealed(1);
     return new Value.Secret("Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
   }
 
-  private static NativeEffect effect(NativeCall call, Request request, Duration timeout, Reader reader) {
+  private static NativeEffect effect(NativeCall call, Request request, Duration timeout, Reader reader)
+      throws NativeFailure {
+    // Checked here, so that a plan finds an invalid header of a change too.
+    var headers = HttpHeaders.of(call.field(0, "headers"), site(call));
     var text = request.method + " " + site(call) + request.path + body(request).map(body -> " " + body).orElse("");
     return new NativeEffect(node(call), text, timeout,
-        (network, limit) -> reader.read(send(call, request, network, limit)));
+        (network, limit) -> reader.read(send(call, http(call, request, headers), network, limit)))
+        .sending(headers.entrySet().stream().map(header -> header.getKey() + ": " + header.getValue()).toList());
   }
 
   /** Some servers require a length for POST, PUT and PATCH, even if it is 0. */
@@ -157,21 +162,23 @@ final class HttpNatives {
     }
   }
 
-  private static HttpRequest http(NativeCall call, Request request) throws NativeFailure {
-    var authorization = request.authorization.map(secret -> ((Value.Secret) secret).value())
-        .orElse(call.field(0, "authorization").show()).strip();
+  private static HttpRequest http(NativeCall call, Request request, Map<String, String> given) throws NativeFailure {
+    var authorization = request.authorization.map(secret -> secret.revealed().show())
+        .orElse(given.getOrDefault("Authorization", call.field(0, "authorization").show())).strip();
     if ((request.path + authorization).chars().anyMatch(c -> c == '\r' || c == '\n')) {
       throw new NativeFailure("The path or authorization of a request to " + site(call) + " contains a line break",
           "Use `.trim()` on command output.");
     }
-    return new HttpRequest(request.method, site(call), request.path, body(request), authorization, tls(call));
+    var headers = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+    headers.putAll(given);
+    headers.put("Authorization", authorization);
+    return new HttpRequest(request.method, site(call), request.path, body(request), headers, tls(call));
   }
 
-  private static HttpReply send(NativeCall call, Request request, NativeEffect.Network network, Duration limit)
+  private static HttpReply send(NativeCall call, HttpRequest http, NativeEffect.Network network, Duration limit)
       throws NativeFailure, InterruptedException {
-    var what = site(call) + request.path;
+    var what = site(call) + http.path();
     try {
-      var http = http(call, request);
       var scripted = network.scripted();
       return scripted.isPresent()
           ? new HttpReply(scripted.get().status(), scripted.get().body())

@@ -53,8 +53,8 @@ final class JsonNatives {
 
   /** A string is shown with its quotes only inside an array, so the value is wrapped in one. */
   private static Value write(NativeCall call) throws NativeFailure {
-    var array = new Value.Json(Optional.of(Collections.singletonList(content(call.argument(0)))), "$").show();
-    return Value.text(array.substring(1, array.length() - 1));
+    var array = new Value.Json(Optional.of(Collections.singletonList(content(call.argument(0).revealed()))), "$").show();
+    return call.derived(array.substring(1, array.length() - 1));
   }
 
   /** Returns null for {@code none}. */
@@ -74,6 +74,7 @@ final class JsonNatives {
       }
       case Value.Entries(var entries) -> object(entries);
       case Value.Fields(var type, var fields) -> object(fields);
+      // Only an older library lets `json.of` get one.
       case Value.Secret secret -> throw new NativeFailure("A secret can't be converted to JSON",
           "The result would be shown and logged. Pass the secret to a command in `stdin` or `env`.");
       case Value other -> other.show();

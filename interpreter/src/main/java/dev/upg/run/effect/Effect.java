@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * Something that is sent to a node: a command, or a request of a native function.
@@ -100,10 +99,21 @@ public abstract sealed class Effect<X extends Exception> permits CommandEffect, 
         : List.of(new Invocation(List.of(("http " + start.apply(text())).split(" ", 4))));
   }
 
+  /** Its title in the journal. Empty if that is the text of its request, whose form is fixed because old journals match by it. */
+  Optional<String> title(Request request, RunServices run) {
+    var masked = run.reporter().hideSecrets(text());
+    var title = Lines.openingComment(masked).orElseGet(() -> Lines.squeezed(Lines.withInput(masked, typed(run))));
+    return title.equals(request.what()) ? Optional.empty() : Optional.of(title);
+  }
+
+  private String typed(RunServices run) {
+    var typed = input().map(run.reporter()::hideSecrets).map(Lines::typed).orElse("");
+    return typed.length() > TYPED ? typed.substring(0, TYPED) + "…" : typed;
+  }
+
   public Request request(RunServices run) {
-    var typed = input().map(stdin -> run.reporter().hideSecrets(stdin).lines().map(Lines::oneLine)
-        .filter(line -> !line.isEmpty()).collect(Collectors.joining("; "))).orElse("");
-    var before = typed.isEmpty() ? "" : (typed.length() > TYPED ? typed.substring(0, TYPED) + "…" : typed) + " | ";
+    var typed = typed(run);
+    var before = typed.isEmpty() ? "" : typed + " | ";
     return run.ledger().results().request(node().name(), Lines.squeezed(before + run.reporter().hideSecrets(text())),
         parts());
   }

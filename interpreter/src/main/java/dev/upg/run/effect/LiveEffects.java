@@ -4,7 +4,6 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.library.LibrarySource;
 import dev.upg.language.meaning.ChangeMeaning;
-import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.OnResume;
 import dev.upg.language.value.Value;
@@ -102,7 +101,7 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
               at.file().name() + ":" + at.line(),
               job, accept, effect.timeout().toMillis(), onResume.name().toLowerCase(Locale.ROOT),
               site.position().within(),
-              Lines.openingComment(run.reporter().hideSecrets(effect.text())), Optional.of(request.fingerprint()),
+              effect.title(request, run), Optional.of(request.fingerprint()),
               meaning, target.apply(key)),
               key, node, site, at);
         });

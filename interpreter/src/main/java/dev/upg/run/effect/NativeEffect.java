@@ -12,11 +12,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What a native function sends to a node by other means than a command: HTTP, or a database's own protocol. */
 public final class NativeEffect extends Effect<NativeFailure> {
   private final Work work;
   private final List<Value> arguments;
+  private final List<String> unshown;
 
   /** Sends the request and reads the answer. */
   @FunctionalInterface
@@ -35,18 +37,25 @@ public final class NativeEffect extends Effect<NativeFailure> {
   }
 
   public NativeEffect(Value.NodeRef node, String text, Duration timeout, Work work) {
-    this(node, text, timeout, work, List.of());
+    this(node, text, timeout, work, List.of(), List.of());
   }
 
-  private NativeEffect(Value.NodeRef node, String text, Duration timeout, Work work, List<Value> arguments) {
+  private NativeEffect(Value.NodeRef node, String text, Duration timeout, Work work, List<Value> arguments,
+      List<String> unshown) {
     super(NativeFailure.class, node, text, timeout, Optional.empty(), Set.of());
     this.arguments = arguments;
+    this.unshown = unshown;
     this.work = work;
   }
 
   /** Two probes are equal only if these are: the text shows neither a login nor a header. */
   public NativeEffect madeOf(List<Value> given) {
-    return new NativeEffect(node(), text(), timeout(), work, given);
+    return new NativeEffect(node(), text(), timeout(), work, given, unshown);
+  }
+
+  /** Adds what it sends besides its text. A recorded change is this one only if these are equal too. */
+  public NativeEffect sending(List<String> parts) {
+    return new NativeEffect(node(), text(), timeout(), work, arguments, parts);
   }
 
   @Override
@@ -61,7 +70,7 @@ public final class NativeEffect extends Effect<NativeFailure> {
 
   @Override
   List<String> parts() {
-    return List.of(text());
+    return Stream.concat(Stream.of(text()), unshown.stream()).toList();
   }
 
   /** A change that was skipped left no value. */

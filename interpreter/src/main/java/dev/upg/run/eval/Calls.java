@@ -12,6 +12,8 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.OnResume;
 import dev.upg.language.type.Effect;
 import dev.upg.language.type.Signature;
+import dev.upg.language.type.Type;
+import dev.upg.language.type.Types;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.IncompleteOutput;
@@ -162,7 +164,7 @@ public final class Calls {
       Frame frame, Span at) throws NativeFailure, InterruptedException {
     var results = frame.ledger().results();
     var key = frame.ledger().key(frame.position());
-    var request = results.request("", function.qualifiedName(), arguments.stream().map(Value::show).toList());
+    var request = results.request("", function.qualifiedName(), identity(function, arguments));
     var known = results.probe(key, request, frame.position().purpose());
     if (known.isPresent()) {
       return results.value(known.get()).orElseThrow(() -> IncompleteOutput.masked(at));
@@ -172,6 +174,24 @@ public final class Calls {
       results.probed(key, request, frame.position().purpose(), new Answer.OfValue(value));
     }
     return value;
+  }
+
+  /** The text around a secret distinguishes two bodies. Stored runs have recorded a {@code secret} parameter without it. */
+  private static List<String> identity(CheckedFunction function, List<Value> arguments) {
+    var parts = new ArrayList<String>();
+    for (int i = 0; i < arguments.size(); i++) {
+      boolean isMixed = Types.holds(function.signature().parameters().get(i).type(), Type.Simple.STRING_OR_SECRET::equals);
+      parts.add((isMixed ? arguments.get(i).revealed() : arguments.get(i)).show());
+    }
+    return parts;
+  }
+
+  /** An older library declares a string where the function now returns a secret. */
+  private static Value asDeclared(CheckedFunction function, Value result) throws NativeFailure {
+    if (result instanceof Value.Secret && function.signature().result() == Type.Simple.STRING) {
+      throw new NativeFailure("`" + function.qualifiedName() + "` can't take a secret in this run's version of the library");
+    }
+    return result;
   }
 
   /** A pure function has the same value each time, so nothing of it is journaled. */
@@ -203,7 +223,7 @@ public final class Calls {
       }
       var nativeCall = new NativeCall(arguments, at, call.span(), onResume);
       if (function.signature().kind().effect() == Effect.PURE) {
-        return nativeCall.compute(java, arguments);
+        return asDeclared(function, nativeCall.compute(java, arguments));
       }
       return function.signature().kind() == Signature.Kind.PROBE && at.position().recorded()
           ? look(function, java, arguments, nativeCall, at, call.span())

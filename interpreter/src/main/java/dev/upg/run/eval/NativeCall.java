@@ -50,6 +50,18 @@ public final class NativeCall {
     return ((Value.Str) arguments.get(index)).value();
   }
 
+  /** The text of an argument that may be a secret. */
+  public String revealed(int index) {
+    return Evaluator.revealed(arguments.get(index));
+  }
+
+  /** A result of type {@code string_or_secret}: a secret if an argument contains one. */
+  public Value derived(String text) {
+    return arguments.stream().flatMap(Value::parts).anyMatch(Value.Secret.class::isInstance)
+        ? new Value.Secret(text)
+        : Value.text(text);
+  }
+
   public long integer(int index) {
     return ((Value.Int) arguments.get(index)).value();
   }

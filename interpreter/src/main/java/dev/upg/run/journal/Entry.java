@@ -83,7 +83,7 @@ public sealed interface Entry {
    * @param accept the exit codes that aren't failures
    * @param onResume what the playbook says about a change that was cut: {@code rerun}, {@code skip} or {@code ask}
    * @param within the place of the innermost wait or ensure, which settles it by running again
-   * @param comment the script's opening comment. {@code what} is one line, so it doesn't show where the comment ends
+   * @param comment a title that {@code what} doesn't show: the script's opening comment, or the command before its long input
    * @param request the fingerprint of what is sent; formats 1 and 2 have none
    * @param meaning what it does to its server
    * @param target the node that the marked function was called for, which needn't be the loop's

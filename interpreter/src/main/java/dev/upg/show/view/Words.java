@@ -7,7 +7,6 @@ import dev.upg.run.event.RunEvent;
 import java.time.Duration;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** How waits, settings, commands and the duration of a run are worded. The terminal and the report both use it. */
 public final class Words {
@@ -61,10 +60,7 @@ public final class Words {
     return command(command, input, Screen.plain(true));
   }
 
-  /**
-   * The comment that a script begins with, else where it begins to do something. What is typed into it comes first: an
-   * admin shell is called the same way each time.
-   */
+  /** The comment that a script begins with, else where it begins to do something and its input. */
   static String command(String command, Optional<String> input, Screen screen) {
     var title = Lines.openingComment(command);
     if (title.isPresent()) {
@@ -74,9 +70,7 @@ public final class Words {
         .filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.matches("set -\\S+")).toList();
     var text = (lines.isEmpty() ? "" : Cells.oneLine(lines.getFirst()))
         + (lines.size() > 1 ? " " + screen.ellipsis() : "");
-    var typed = input.orElse("").lines().filter(line -> !line.isBlank()).map(Cells::oneLine)
-        .collect(Collectors.joining("; "));
-    return screen.cut(typed.isEmpty() ? text : typed + " | " + text, LONGEST_COMMAND);
+    return screen.cut(Lines.withInput(text, Cells.oneLine(Lines.typed(input.orElse("")))), LONGEST_COMMAND);
   }
 
   /** The start of a line of output, and how much is missing. */

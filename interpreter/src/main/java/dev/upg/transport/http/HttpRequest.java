@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -20,10 +22,10 @@ import javax.net.ssl.SSLException;
  *
  * @param authority {@code HOST:PORT}, as the server is to see it
  * @param path with its query
- * @param body JSON
- * @param authorization the header, left out when empty
+ * @param body JSON, unless a header says otherwise
+ * @param headers each replaces the default of that name, and is left out when empty
  */
-public record HttpRequest(String method, String authority, String path, Optional<String> body, String authorization,
+public record HttpRequest(String method, String authority, String path, Optional<String> body, Map<String, String> headers,
     Optional<Tls> tls) {
   /** RFC 3986, sections 2.3, 3.3 and 3.4. */
   private static final Pattern NOT_IN_VALUE = Pattern.compile("[^-\\w.~]+");
@@ -87,14 +89,24 @@ public record HttpRequest(String method, String authority, String path, Optional
     return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
   }
 
+  /** The name as the headers already have it, in whatever case. */
+  private static String spelled(String name, Map<String, String> headers) {
+    return headers.keySet().stream().filter(name::equalsIgnoreCase).findFirst().orElse(name);
+  }
+
   private String text() {
-    var head = new StringBuilder(method).append(' ').append(encode(path, NOT_IN_TARGET)).append(" HTTP/1.1\r\nHost: ")
-        .append(authority).append("\r\nAccept: */*\r\nConnection: close\r\n");
-    if (!authorization.isEmpty()) {
-      head.append("Authorization: ").append(authorization).append("\r\n");
-    }
-    body.ifPresent(text -> head.append("Content-Type: application/json\r\nContent-Length: ")
-        .append(text.getBytes(StandardCharsets.UTF_8).length).append("\r\n"));
+    var all = new LinkedHashMap<String, String>();
+    all.put("Host", authority);
+    all.put("Accept", "*/*");
+    all.put("Connection", "close");
+    headers.forEach((name, value) -> all.put(spelled(name, all), value));
+    body.ifPresent(text -> {
+      all.putIfAbsent(spelled("Content-Type", all), "application/json");
+      all.put("Content-Length", String.valueOf(text.getBytes(StandardCharsets.UTF_8).length));
+    });
+    all.values().removeIf(String::isEmpty);
+    var head = new StringBuilder(method).append(' ').append(encode(path, NOT_IN_TARGET)).append(" HTTP/1.1\r\n");
+    all.forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
     return head.append("\r\n").append(body.orElse("")).toString();
   }
 }

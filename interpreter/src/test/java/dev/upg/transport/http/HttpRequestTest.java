@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -64,7 +65,7 @@ class HttpRequestTest {
   }
 
   private static HttpRequest get(String path) {
-    return new HttpRequest("GET", "172.24.4.39:7527", path, Optional.empty(), "", Optional.empty());
+    return new HttpRequest("GET", "172.24.4.39:7527", path, Optional.empty(), Map.of(), Optional.empty());
   }
 
   @Test
@@ -79,7 +80,7 @@ class HttpRequestTest {
   void aPostHasItsBodyAndItsLengthInBytes() throws Exception {
     var sent = serve("\"}",
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5;x=y\r\n{\"a\":\r\n2\r\n1}\r\n0\r\n\r\n");
-    var request = new HttpRequest("POST", "h:1", "/x", Optional.of("{\"db\":\"ü\"}"), "upg", Optional.empty());
+    var request = new HttpRequest("POST", "h:1", "/x", Optional.of("{\"db\":\"ü\"}"), Map.of("Authorization", "upg"), Optional.empty());
     assertEquals(new HttpReply(200, "{\"a\":1}"), send(request, LIMIT));
     assertTrue(
         sent.get().contains("Authorization: upg\r\nContent-Type: application/json\r\nContent-Length: 11\r\n\r\n"),
