@@ -342,6 +342,6 @@ record Expressions(Analysis analysis) {
   private static Count retries(AbstractValue count, Expression.Retry retry) {
     return count instanceof AbstractValue.Known(var possible)
         ? new Count.AtMost(present(possible).stream().mapToLong(one -> ((Value.Int) one).value()).max().orElse(0))
-        : new Count.Named(count.shown().orElseGet(() -> Texts.oneLine(retry.count().span())) + " retries");
+        : new Count.Named(count.shown().orElseGet(() -> Texts.oneLine(retry.count().span())));
   }
 }
