@@ -46,6 +46,19 @@ final class KeptValuesTest {
         folder, aborts, run -> assertEquals(List.of(), List.of(run.resolve("a").toFile().list())));
   }
 
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void eachItemOfAScopeIsRestoredInReverseOrder(boolean aborts) throws IOException {
+    EveryKill.of(HEAD + """
+        scope marked(node: node { home: path }, mark: string) {
+          let before = (probe node in node.home "cat mark || true").stdout
+          enter { remote node in node.home "printf %s ${mark} >> mark" }
+          leave { remote node in node.home "printf %s ${before} > mark" }
+        }
+        with marked(web[0], peer.name) foreach peer in web { remote web[0] in web[0].home "grep -x ab mark" }
+        """, folder, aborts, run -> assertEquals(0, run.resolve("a/mark").toFile().length()));
+  }
+
   @Test
   void positionsStay() throws IOException {
     EveryKill.of(

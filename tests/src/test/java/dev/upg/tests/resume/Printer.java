@@ -80,6 +80,7 @@ final class Printer {
   private static final List<String> ROUTES = List.of("ops.", "ops.bound_", "ops.renamed_");
   /** Declared if the playbook calls them. */
   private static final List<Map.Entry<String, String>> HELPERS = List.of(
+      Map.entry("unwanted(", "scope unwanted() { enter if false { fail \"entered\" }; leave { fail \"left\" } }"),
       Map.entry("identified(", """
           probe identified(node: node) -> Server {
             let plain = Server(node: node)
@@ -147,7 +148,7 @@ final class Printer {
     return switch (it.kind()) {
       case WORK -> work(it, node, key);
       case UPLOAD -> List.of("package.upload(" + node + ", archive, \"" + key + "\")");
-      case RESTART -> restart(it, node, key, block(it.body(), scope));
+      case RESTART -> sometimesWrapped(it, restart(it, node, key, block(it.body(), scope)));
       case SAVE -> save(it, node, key, block(it.body(), scope));
       case CHECK -> List.of(it.has(Option.SLOW_PREFLIGHT)
           ? "require ops.lasting(" + node + ").is_empty()"
@@ -189,6 +190,11 @@ final class Printer {
         List.of(it.has(Option.PAUSE) ? "pause 30s" : (it.has(Option.CONFIRM) ? "confirm" : "say") + " \"" + key + "\"");
       case STEP -> braces("step \"step " + it.id() + "\"", block(it.body(), scope));
     };
+  }
+
+  /** A scope that isn't entered must make no difference. */
+  private static List<String> sometimesWrapped(Statement it, List<String> lines) {
+    return it.id() % 2 == 0 ? lines : braces("with unwanted()", lines);
   }
 
   private static String key(Statement it, List<Variable> scope) {
@@ -320,8 +326,10 @@ final class Printer {
                 + remote("node", "restore", "${key} ${before}") + " }"))));
     var drain = "wait until " + yes(node, "drained", key) + TIMEOUT + " repeating { " + remote(node, "drain", key)
         + " }";
-    return braces("with " + called + "(" + node + ", \"" + key + "\")",
-        it.has(Option.DRAINS) ? join(List.of(drain), body) : body);
+    var call = it.id() % 2 == 0
+        ? called + "(" + node + ", \"" + key + "\")"
+        : called + "(" + node + ", each) foreach each in [\"" + key + "\"]";
+    return braces("with " + call, it.has(Option.DRAINS) ? join(List.of(drain), body) : body);
   }
 
   private static List<String> handlers(Statement it, String node, String key, List<String> body) {
