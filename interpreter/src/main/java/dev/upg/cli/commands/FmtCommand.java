@@ -8,7 +8,7 @@ import dev.upg.cli.terminal.Refusal;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.format.Formatter;
 import dev.upg.language.source.SourceFile;
-import dev.upg.show.view.UnifiedDiff;
+import dev.upg.language.source.UnifiedDiff;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

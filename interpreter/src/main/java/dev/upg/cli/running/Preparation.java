@@ -206,8 +206,8 @@ public record Preparation(Environment environment, RunOptions options, Parts par
 
   /** @param directory that of {@code this_machine()}, unless the cluster is for practice */
   Connector connector(RunTarget target, Path directory) {
-    return ThisMachine.beside(toNodes(target),
-        new ThisMachine(options.practice().map(RunOptions.Practice::local).orElse(Optional.of(directory))));
+    return new ThisMachine(options.practice().map(RunOptions.Practice::local).orElse(Optional.of(directory)))
+        .beside(toNodes(target), machine -> machine);
   }
 
   private Connector toNodes(RunTarget target) {

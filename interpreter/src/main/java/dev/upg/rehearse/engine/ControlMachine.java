@@ -25,7 +25,6 @@ import dev.upg.run.session.Continuation;
 import dev.upg.run.session.RolledBack;
 import dev.upg.run.session.RunRequest;
 import dev.upg.run.session.RunSession;
-import dev.upg.run.session.ThisMachine;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -149,8 +148,8 @@ final class ControlMachine implements AutoCloseable {
     Runnable cancel = process::kill;
     if (stage.cancellation.register(cancel)) {
       try {
-        new RunSession(request, NATIVES, () -> ThisMachine.beside(injector.connector(process), 
-            new FaultyThisMachine(stage.thisMachine, injector, process)),
+        new RunSession(request, NATIVES, () -> stage.thisMachine.beside(injector.connector(process), 
+            machine -> new FaultyThisMachine(machine, injector, process)),
             file -> injector.journal(stage.journals.apply(file), process, stage.store.isShared()), clock.of(process),
             front).execute();
       } catch (RuntimeException e) {

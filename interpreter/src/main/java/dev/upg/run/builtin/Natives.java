@@ -18,6 +18,7 @@ public final class Natives {
     JsonNatives.addTo(all);
     TableNatives.addTo(all);
     PackageNatives.addTo(all);
+    FileNatives.addTo(all);
     NoteNatives.addTo(all);
     HttpNatives.addTo(all);
     DolphindbNatives.addTo(all);

@@ -38,6 +38,10 @@ public final class CommandEffect extends Effect<Failure> {
   private final String uploaded;
   private final BooleanSupplier isOutputRead;
   private final RetryPolicy retry;
+  private final Withheld withheld;
+
+  /** The part of a command that no event, plan or message has. */
+  private enum Withheld { NOTHING, STDIN, STDOUT }
 
   public CommandEffect(RemoteRequest request) {
     this(request, "", () -> true);
@@ -49,11 +53,27 @@ public final class CommandEffect extends Effect<Failure> {
   }
 
   public CommandEffect(RemoteRequest request, String uploaded, BooleanSupplier isOutputRead, RetryPolicy retry) {
-    super(Failure.class, request.node(), request.shown(), request.timeout(), request.stdin(), request.accept());
+    this(request, uploaded, isOutputRead, retry, Withheld.NOTHING);
+  }
+
+  private CommandEffect(RemoteRequest request, String uploaded, BooleanSupplier isOutputRead, RetryPolicy retry,
+      Withheld withheld) {
+    super(Failure.class, request.node(), request.shown(), request.timeout(),
+        withheld == Withheld.STDIN ? Optional.of("<hidden>") : request.stdin(), request.accept());
+    this.withheld = withheld;
     this.isOutputRead = isOutputRead;
     this.request = request;
     this.uploaded = uploaded;
     this.retry = retry;
+  }
+
+  public static CommandEffect withPrivateInput(RemoteRequest request) {
+    return new CommandEffect(request, "", () -> true, RetryPolicy.NONE, Withheld.STDIN);
+  }
+
+  /** Only for a probe that isn't journaled. */
+  public static CommandEffect withPrivateOutput(RemoteRequest request) {
+    return new CommandEffect(request, "", () -> true, RetryPolicy.NONE, Withheld.STDOUT);
   }
 
   public RemoteRequest request() {
@@ -157,7 +177,9 @@ public final class CommandEffect extends Effect<Failure> {
     var listener = new OutputListener() {
       @Override
       public void line(Stream stream, String line) {
-        lines.line(stream, line);
+        if (withheld != Withheld.STDOUT || stream != Stream.STDOUT) {
+          lines.line(stream, line);
+        }
       }
 
       @Override

@@ -71,7 +71,7 @@ public abstract sealed class Effect<X extends Exception> permits CommandEffect, 
   abstract List<String> parts();
 
   /** What is typed into it. */
-  Optional<String> input() {
+  public Optional<String> input() {
     return input;
   }
 

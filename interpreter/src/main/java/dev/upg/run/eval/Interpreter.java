@@ -6,6 +6,7 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
+import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Site;
 import dev.upg.run.journal.Moment;
 import java.util.List;
@@ -39,6 +40,16 @@ public interface Interpreter {
   /** What {@link #first} has kept outside the journal, as a plan does. */
   default Optional<String> unrecordedFirst(String key) {
     return Optional.empty();
+  }
+
+  /** Shows how a file would change: a heading, and then the differences. */
+  default void showDiff(Supplier<List<String>> lines) {
+    // Only a plan computes them.
+  }
+
+  /** Fails because of the files or rights on a node. A plan only warns if one of its changes may alter them. */
+  default void refuse(String node, Failure failure) {
+    throw failure;
   }
 
   /** A context of its own for a thread that probes ahead. */

@@ -1,9 +1,11 @@
 package dev.upg.run.eval;
 
+import dev.upg.language.diagnostic.Code;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.OnResume;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.CommandEffect;
+import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.NativeEffect;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.effect.RemoteRequest;
@@ -11,11 +13,13 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import dev.upg.run.state.Notes;
+import dev.upg.run.state.Position;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A call of a native function: its arguments, typed as declared, and what it may ask of the run. */
 public final class NativeCall {
@@ -240,7 +244,10 @@ public final class NativeCall {
    * @param uploaded the SHA-256 of its upload
    */
   public Value change(RemoteRequest request, String uploaded) {
-    var effect = new CommandEffect(request, uploaded, () -> true);
+    return change(new CommandEffect(request, uploaded, () -> true));
+  }
+
+  public Value change(CommandEffect effect) {
     var context = frame.context();
     return context.interpreter().traced(() -> context.effects().change(effect, frame, at, onResume)).value();
   }
@@ -255,7 +262,44 @@ public final class NativeCall {
 
   /** Runs a command as {@code probe} does; for a function that returns its result. */
   public Value look(RemoteRequest request) {
-    return frame.context().effects().look(new CommandEffect(request), frame, at);
+    return look(new CommandEffect(request));
+  }
+
+  public Value look(CommandEffect effect) {
+    return frame.context().effects().look(effect, frame, at);
+  }
+
+  /** Returns a probe's stdout, which is neither reported nor journaled. */
+  public String readPrivately(RemoteRequest request) throws NativeFailure {
+    var result = frame.context().effects().look(CommandEffect.withPrivateOutput(request), frame.unrecorded(), at);
+    if (((Value.Fields) result).values().get("stdout") instanceof Value.Str(var output)) {
+      return output;
+    }
+    throw new NativeFailure("The output of a command on " + request.node().name() + " is incomplete");
+  }
+
+  /** See {@link Interpreter#showDiff}. */
+  public Value showDiff(Supplier<List<String>> lines) {
+    frame.context().interpreter().showDiff(lines);
+    return Value.NOTHING;
+  }
+
+  /** See {@link Interpreter#refuse}. */
+  public void refuse(Value.NodeRef node, String reason) {
+    frame.context().interpreter().refuse(node.name(), Failure.of(Code.NOT_MET, reason, at, "refused"));
+  }
+
+  /** Empty if the run must not write files on this machine. */
+  public Optional<Path> localDirectory() {
+    return frame.context().run().hosts().connector().localDirectory();
+  }
+
+  public Position position() {
+    return frame.position();
+  }
+
+  public String masked(String text) {
+    return frame.reporter().hideSecrets(text);
   }
 
   /** The node that the loop takes after the current one. Empty for the last, outside of loops, and in a plan. */

@@ -4,6 +4,7 @@ import dev.upg.run.eval.Interpreter.Traced;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,8 @@ final class Foresight {
   private Optional<String> lastChange = Optional.empty();
   private final Set<String> restarted = new HashSet<>();
   private final Set<List<String>> staged = new HashSet<>();
+  /** The last change that may alter a node's files or rights. The empty key stands for all nodes. */
+  private final Map<Optional<String>, String> alterations = new HashMap<>();
 
   Foresight() {
     open.push(new ArrayList<>());
@@ -34,6 +37,7 @@ final class Foresight {
   Foresight ahead() {
     var next = new Foresight();
     next.staged.addAll(staged);
+    next.alterations.putAll(alterations);
     next.lastChange = lastChange;
     return next;
   }
@@ -68,6 +72,16 @@ final class Foresight {
   /** @param name the change, as people call it */
   void changed(String name) {
     lastChange = Optional.of(name);
+  }
+
+  /** A change may alter its own node and the one whose turn it is. Outside of a turn, it may alter any. */
+  void alters(String node, Optional<String> turn, String name) {
+    alterations.put(Optional.of(node), name);
+    alterations.put(turn, name);
+  }
+
+  Optional<String> alteration(String node) {
+    return Optional.ofNullable(alterations.getOrDefault(Optional.of(node), alterations.get(Optional.<String>empty())));
   }
 
   /** The nodes that the plan has taken out of service. Their present state says nothing about the run from here on. */

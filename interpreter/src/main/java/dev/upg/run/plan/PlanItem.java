@@ -81,6 +81,10 @@ public sealed interface PlanItem {
       VERSION,
       /** Variables that were discovered. */
       FOUND,
+      /** How a file would change: a heading, and then the lines of a unified diff. */
+      DIFF,
+      /** What fails unless an earlier change removes its cause. */
+      WARNING,
       /** What can't be foretold. */
       UNKNOWN
     }

@@ -1,6 +1,7 @@
 package dev.upg.run.plan;
 
 import dev.upg.language.library.LibrarySource;
+import dev.upg.language.meaning.Availability.Transition;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.OnResume;
@@ -43,7 +44,7 @@ record PlannedEffects(RunServices run, Foresight foresight) implements Effects {
     var target = site.changesCluster() ? "the cluster" : node;
     if (effect instanceof CommandEffect command) {
       var request = command.request();
-      var input = request.stdin().map(reporter::hideSecrets)
+      var input = effect.input().map(reporter::hideSecrets)
           .or(() -> request.upload().map(upload -> "the file " + upload.file()));
       foresight.tell(new PlanItem.Change(node, text, request.user(), request.directory().map(reporter::hideSecrets),
           input, effect.timeout(), effect.retry().shown(), target, foresight.seen().or(foresight::choice)));
@@ -53,6 +54,11 @@ record PlannedEffects(RunServices run, Foresight foresight) implements Effects {
     }
     if (meaning.takesDown()) {
       site.node().ifPresent(foresight.restarted()::add);
+    }
+    boolean onlyStops = meaning.transition() == Transition.STOPS
+        && (LibrarySource.contains(at) || effect.programs().size() == 1);
+    if (!onlyStops) {
+      foresight.alters(node, site.node(), name);
     }
     foresight.changed(name);
     foresight.report(name);

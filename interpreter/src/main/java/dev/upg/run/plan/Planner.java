@@ -90,6 +90,23 @@ final class Planner implements Interpreter {
   }
 
   @Override
+  public void showDiff(Supplier<List<String>> lines) {
+    var text = reporter.hideSecrets(String.join("\n", lines.get()));
+    if (!text.isEmpty()) {
+      foresight.tell(new Remark(Remark.Kind.DIFF, text, foresight.choice()));
+    }
+  }
+
+  @Override
+  public void refuse(String node, Failure failure) {
+    var since = foresight.alteration(node).or(foresight::choice);
+    if (since.isEmpty()) {
+      throw failure.decided();
+    }
+    foresight.tell(new Remark(Remark.Kind.WARNING, "as of now, " + reporter.hideSecrets(failure.getMessage()), since));
+  }
+
+  @Override
   public <T> Traced<T> traced(Supplier<T> work) {
     return foresight.traced(work);
   }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The host of {@code this_machine()}. It starts no process until it is used. Thread-safe. */
 public final class ThisMachine implements Host {
@@ -29,8 +30,14 @@ public final class ThisMachine implements Host {
   }
 
   /** Adds this machine to a connector. Both are closed with the result. */
-  public static Connector beside(Connector nodes, Host machine) {
+  public Connector beside(Connector nodes, UnaryOperator<Host> wrapper) {
+    var machine = wrapper.apply(this);
     return new Connector() {
+      @Override
+      public Optional<Path> localDirectory() {
+        return directory;
+      }
+
       @Override
       public Host host(HostAddress address) {
         return address.equals(Hosts.THIS_MACHINE) ? machine : nodes.host(address);

@@ -15,7 +15,7 @@ import java.util.Locale;
  * <pre>
  * change  {item, node, text, user, directory, stdin, timeoutMillis, knownAfter}
  * wait    {item, condition, text, times, everyMillis, timeoutMillis, values, holds, nudges, knownAfter}
- * remark  {item, kind, text, knownAfter}   kind: holds, check, ask, pause, say, version, found or unknown
+ * remark  {item, kind, text, knownAfter}   kind: holds, check, ask, pause, say, version, found, diff, warning or unknown
  * block   {item, kind, title, facts, items, knownAfter}   kind: loop, node, step, scope, enter, leave, guard, if, else, each or ensure
  * </pre>
  *

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /** A plan as a person reads it: a line for each thing, what belongs together indented. */
 public final class PlanText {
   private static final String INDENT = "  ";
+  private static final int BRIEF_DIFF = 40;
 
   private final Screen screen;
   private final boolean whole;
@@ -122,13 +123,14 @@ public final class PlanText {
     }
   }
 
-  /** One line for a step of the library: what it changes, by title. Questions and messages keep their own lines. */
+  /** One line for a step of the library: what it changes, by title. Questions, messages and diffs keep their own lines. */
   private void foldedStep(Block step, int depth) {
     var titles = titles(step.items()).distinct().collect(Collectors.joining(", "));
     line(depth, Mark.BEGINS, Style.PLAIN, Cells.oneLine(step.title() + (titles.isEmpty() ? "" : ": " + titles)), "",
         step.since().or(() -> new Plan(step.items()).all().flatMap(item -> item.since().stream()).findFirst()));
     new Plan(step.items()).all().forEach(item -> {
-      if (item instanceof Remark remark && Set.of(Remark.Kind.ASK, Remark.Kind.SAY).contains(remark.kind())) {
+      if (item instanceof Remark remark
+          && Set.of(Remark.Kind.ASK, Remark.Kind.SAY, Remark.Kind.DIFF, Remark.Kind.WARNING).contains(remark.kind())) {
         remark(remark, depth + 1);
       }
     });
@@ -213,7 +215,23 @@ public final class PlanText {
       case SAY -> line(depth, Mark.NONE, Style.PLAIN, "print: " + text, "", remark.since());
       case VERSION -> line(depth, Mark.NONE, Style.PLAIN, "version of " + text, "", remark.since());
       case FOUND -> lines.add(INDENT.repeat(depth) + screen.mark(Mark.NONE) + " found on " + text);
+      case DIFF -> diff(remark, depth);
+      case WARNING ->
+        lines.add(INDENT.repeat(depth) + screen.paint(Style.YELLOW, screen.mark(Mark.ATTENTION)) + " " + text);
       case UNKNOWN -> line(depth, Mark.ATTENTION, Style.YELLOW, text, "", remark.since());
+    }
+  }
+
+  private void diff(Remark diff, int depth) {
+    var all = List.of(diff.text().split("\n", -1));
+    line(depth, Mark.NONE, Style.PLAIN, "diff of " + Cells.oneLine(all.getFirst()), "", diff.since());
+    int end = whole ? all.size() : Math.min(all.size(), BRIEF_DIFF + 1);
+    for (var text : all.subList(1, end)) {
+      var style = text.startsWith("+") ? Style.GREEN : text.startsWith("-") ? Style.RED : Style.DIM;
+      lines.add(INDENT.repeat(depth + 2) + screen.paint(style, Cells.visible(text)));
+    }
+    if (end < all.size()) {
+      lines.add(INDENT.repeat(depth + 2) + screen.paint(Style.DIM, "(`-v` shows more)"));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.upg.transport.host;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -14,6 +15,11 @@ public interface Connector extends AutoCloseable {
   /** In a test, responds to such a request in place of the server. Empty for real hosts: the caller sends the request. */
   default Optional<Reply> scripted(String node, String request, boolean changes, Duration timeout)
       throws HostFailure, InterruptedException {
+    return Optional.empty();
+  }
+
+  /** Where the run works on this machine. Empty in a test or a practice run that must leave this machine alone. */
+  default Optional<Path> localDirectory() {
     return Optional.empty();
   }
 

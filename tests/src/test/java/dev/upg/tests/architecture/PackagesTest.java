@@ -77,7 +77,7 @@ final class PackagesTest {
     only("picocli..", "dev.upg.cli..");
     only("org.yaml..", "dev.upg.language.compile..", "dev.upg.language.diagnostic..", "dev.upg.clusters.folder..",
         "dev.upg.inventory..", "dev.upg.cli..");
-    only("com.github.difflib..", "dev.upg.show.view..");
+    only("com.github.difflib..", "dev.upg.language.source..");
     only("org.eclipse.lsp4j..", "dev.upg.lsp..");
     only("com.google.gson..", "dev.upg.lsp..");
   }

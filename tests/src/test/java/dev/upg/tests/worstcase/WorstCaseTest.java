@@ -169,6 +169,9 @@ final class WorstCaseTest {
             "report.revision", "report.remark", "report.longest", "openmldb._block_has_completed", "openmldb._note",
             "openmldb._noted",
             "alertmanager._block_has_completed",
+            "file._has_written", "file._is_private", "file._refuse",
+            // These two read from a node, but only in a plan.
+            "file._preview", "file.show_diff",
             "pegasus_upgrade._next_node",
             "pegasus._next_node", "pegasus._note", "pegasus._first",
             "service._note", "service._noted", "service._is_inherited", "service._is_first", "service.is_given_up",

@@ -1,4 +1,4 @@
-package dev.upg.show.view;
+package dev.upg.language.source;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package dev.upg.show.view;
+package dev.upg.language.source;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
@@ -27,6 +27,18 @@ public final class UnifiedDiff {
     return UnifiedDiffUtils.generateUnifiedDiff("a/" + name, "b/" + name, old, patch(old, lines(after)), CONTEXT)
         .stream()
         .map(line -> (line.startsWith("@@") ? posixRanges(line) : line) + "\n").collect(Collectors.joining());
+  }
+
+  /** The lines of the hunks, where each line of the two texts is shown as the item at its index in the respective list. */
+  public static List<String> hunks(String before, String after, List<String> shownBefore, List<String> shownAfter) {
+    var changes = patch(lines(before), lines(after)).getDeltas().stream()
+        .map(delta -> new Change(delta.getType(), delta.getSource().getPosition(), delta.getSource().last() + 1,
+            delta.getTarget().getPosition(), delta.getTarget().last() + 1))
+        .toList();
+    var old = lines(String.join("\n", shownBefore));
+    var shown = Patch.generate(old, lines(String.join("\n", shownAfter)), changes);
+    return UnifiedDiffUtils.generateUnifiedDiff("", "", old, shown, CONTEXT).stream().skip(2)
+        .flatMap(line -> Arrays.stream((line.startsWith("@@") ? posixRanges(line) : line).split("\n", -1))).toList();
   }
 
   private static Patch<String> patch(List<String> before, List<String> after) {
