@@ -73,7 +73,7 @@ public record ReadyMade(String name, Path file) {
 
   /** Its text for a copy in another directory, whose way back is still the ready-made one. */
   public String copy() throws IOException {
-    return text().replaceFirst("(?m)^(## @rollback )(.+)\\.upg$",
+    return text().replaceFirst("(?m)^(## @rollback )(.+)\\.upg(?= for |$)",
         "$1" + Path.of(name).getParent() + "/$2");
   }
 

@@ -163,7 +163,12 @@ public final class CommandLineRun {
   private Optional<String> wayBack(Bound bound, Map<String, String> facts) {
     var recorded = continuation.flatMap(run -> run.record().rollbackPlaybook());
     var source = bound.program().unit().span().file();
-    if (continuation.filter(run -> source.text().equals(run.sources().texts().get(source.name()))).isPresent()) {
+    if (recorded.isEmpty() && bound.hasNothingToUndo()) {
+      facts.put(WayBack.ONLY_FOR,
+          "`" + String.join("` or `", Docs.rollbackParameters(bound.program().unit().doc())) + "`");
+      return recorded;
+    }
+    if (continuation.filter(run -> run.record().rollbackNeeds().isEmpty()).filter(run -> source.text().equals(run.sources().texts().get(source.name()))).isPresent()) {
       return recorded;
     }
     var named = Docs.rollback(bound.program().unit().doc())
@@ -190,8 +195,8 @@ public final class CommandLineRun {
         .ifPresent(file -> facts.put(WayBack.PLAYBOOK, file));
     if (options.policy().onFailure().rollsBack() && !isOnlyHarmful()
         && (!facts.containsKey(WayBack.PLAYBOOK) || continuation.filter(Continuation::aborting).isPresent())) {
-      return environment.refuse(
-          "`--on-failure rollback` needs a run of a playbook that names its rollback with `## @rollback PLAYBOOK`");
+      return environment.refuse("`--on-failure rollback` needs " + facts.getOrDefault(WayBack.ONLY_FOR,
+          "a run of a playbook that names its rollback with `## @rollback PLAYBOOK`"));
     }
     var request = new RunRequest(bound, environment.directory(), options.playbook(), options.inventories(),
         facts, target.practice(), environment.variable().apply(LockNode.FOLDER),

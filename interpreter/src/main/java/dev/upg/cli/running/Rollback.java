@@ -224,7 +224,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
         return planned == Exit.PROBLEMS ? Exit.REFUSED : planned;
       }
     } else {
-      preparation.display().progress(isFirst ? outline.text(own.get().program().title()) : "\n");
+      preparation.display().progress(isFirst ? outline.text(own.get()) : "\n");
     }
     if (!request.isConfirmed().get() && !isConfirmed(outline.question(), preparation.display(), run.record())) {
       return Exit.REFUSED;

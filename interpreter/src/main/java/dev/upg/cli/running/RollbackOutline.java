@@ -2,8 +2,11 @@ package dev.upg.cli.running;
 
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.diagnostic.Names;
+import dev.upg.language.value.Value;
+import dev.upg.run.bind.Bound;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.history.OpenScope;
+import dev.upg.run.history.WayBack;
 import dev.upg.run.session.VersionHistory.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +22,8 @@ import java.util.stream.Collectors;
 record RollbackOutline(RollbackRequest request, List<Step> steps, List<ClusterStatus.Node> down) {
   private static final int TITLE = 13;
 
-  String text(String title) {
-    var lines = new ArrayList<>(List.of(title + ", planned from the record (`-v` plans each step)"));
+  String text(Bound rollback) {
+    var lines = new ArrayList<>(List.of(rollback.program().title() + ", planned from the record (`-v` plans each step)"));
     var byProof = down.stream().collect(Collectors.partitioningBy(
         node -> node.detail().equals(Optional.of(ClusterStatus.Detail.DOWN)),
         Collectors.mapping(ClusterStatus.Node::name, Collectors.toList())));
@@ -30,8 +33,27 @@ record RollbackOutline(RollbackRequest request, List<Step> steps, List<ClusterSt
     for (var step : steps) {
       addRow("returns", List.of(request.way(step).text() + ", undoing run " + step.name()), lines);
       addRow("restores", step.run().scopes().stream().map(OpenScope::brief).toList(), lines);
+      if (step.name().equals(steps.getFirst().name())) {
+        addChanges(request.way(step), rollback, lines);
+      }
     }
     return String.join("\n", lines) + "\n\n";
+  }
+
+  private static void addChanges(WayBack way, Bound rollback, List<String> lines) {
+    var changes = way.nodes().values().stream().flatMap(parameters -> WayBack.changes(parameters).stream()).toList();
+    if (changes.contains("files")) {
+      addRow(isSet(WayBack.RESTORE_FILES, rollback) ? "restores" : "not undone", List.of("what `files` has replaced"), lines);
+    }
+    if (isSet("undo_command", rollback)) {
+      addRow("runs", List.of("`undo_command`"), lines);
+    } else if (changes.contains("command")) {
+      addRow("not undone", List.of("`command`: `undo_command` is not set"), lines);
+    }
+  }
+
+  private static boolean isSet(String parameter, Bound rollback) {
+    return rollback.parameters().get(parameter) instanceof Value.Str text && !text.value().isEmpty();
   }
 
   String question() {

@@ -1,6 +1,7 @@
 package dev.upg.run.bind;
 
 import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.tree.Docs;
 import dev.upg.language.value.Value;
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.SudoPasswords;
@@ -140,5 +141,12 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
           .toList();
     });
     return new Bound(program, parameters, sorted, addresses, limit, sudo, undone);
+  }
+
+  /** Whether the playbook's {@code @rollback} is only for parameters that weren't given, or are empty. A misspelled name keeps the rollback. */
+  public boolean hasNothingToUndo() {
+    var names = Docs.rollbackParameters(program.unit().doc());
+    var empty = List.of(Value.NONE, Value.text(""), Value.bool(false), new Value.Items(List.of()));
+    return !names.isEmpty() && program.declaredParameters().keySet().containsAll(names) && names.stream().allMatch(name -> empty.contains(parameters.getOrDefault(name, Value.NONE)));
   }
 }

@@ -180,6 +180,13 @@ public final class NativeCall {
     return frame.context().interpreter().isConfirmed(question);
   }
 
+  /** The run's name, or {@code RUN} without a journal. It is noted, so that retracing the journal gets it too. */
+  public String runName() {
+    var process = frame.ledger().recording().name();
+    return noted("run").map(Notes.Note::value)
+        .orElseGet(() -> first("run", process.isEmpty() ? "RUN" : process.replaceFirst("-\\d+$", "")));
+  }
+
   /** Whether {@code upg rollback} has started this run. */
   public boolean undoesRun() {
     return frame.program().bound().undone().isPresent();

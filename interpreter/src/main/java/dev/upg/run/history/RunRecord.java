@@ -207,6 +207,11 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     return Optional.ofNullable(inputs.getLast().facts().get(WayBack.PLAYBOOK));
   }
 
+  /** The parameters of which the run would have needed one to have a rollback. */
+  public Optional<String> rollbackNeeds() {
+    return Optional.ofNullable(inputs.getLast().facts().get(WayBack.ONLY_FOR));
+  }
+
   /** For a rollback, the run that it undoes. */
   public Optional<String> rollsBack() {
     return Optional.ofNullable(opened.facts().get(WayBack.ROLLS_BACK));

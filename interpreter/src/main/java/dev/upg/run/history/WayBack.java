@@ -29,6 +29,8 @@ public record WayBack(String playbook, Map<String, Map<String, String>> nodes, M
     Optional<String> obstacle) {
   /** The fact that names the playbook. */
   public static final String PLAYBOOK = "rollback";
+  /** Instead of that: the parameters for which there is a rollback, as a message names them. */
+  public static final String ONLY_FOR = "rollback-only-for";
   /** The fact of a rollback that names the run which it undoes. */
   public static final String ROLLS_BACK = "rolls-back";
   /** The fact of a rollback with the version of {@code --to}. */
@@ -39,6 +41,10 @@ public record WayBack(String playbook, Map<String, Map<String, String>> nodes, M
   public static final String VERSION = "version";
   /** The library's parameter with the SHA-256 of each archive that the run has installed on a node, or {@code unknown}. */
   public static final String UNDOES = "undoes";
+  /** The library's parameter with the run whose files are restored. */
+  public static final String RESTORE_FILES = "restore_files";
+  /** What the library records of the changes besides the programs: the words {@code files} and {@code command}. */
+  public static final String UNDOES_CHANGES = "undoes_changes";
 
   public WayBack only(Collection<String> selected) {
     var some = new LinkedHashMap<>(nodes);
@@ -67,6 +73,11 @@ public record WayBack(String playbook, Map<String, Map<String, String>> nodes, M
     return Optional.ofNullable(nodes.getOrDefault(node, Map.of()).get(VERSION));
   }
 
+  /** False if the run has recorded an empty version for the node, as a restart does. */
+  public boolean changesVersion(String node) {
+    return nodes.containsKey(node) && !parameter(node).equals(Optional.of(""));
+  }
+
   /** Whether the node returns to this version of its server or its package. If none was recorded, it can be given any. */
   public boolean leadsTo(String node, String version) {
     return !differ(former(node), Optional.of(version)) || parameter(node).equals(Optional.of(version));
@@ -74,7 +85,7 @@ public record WayBack(String playbook, Map<String, Map<String, String>> nodes, M
 
   /** The oldest of the versions that the nodes return to. */
   public Optional<String> oldestVersion() {
-    return nodes.keySet().stream().flatMap(node -> former(node).stream()).filter(Version::isValid)
+    return nodes.keySet().stream().filter(this::changesVersion).flatMap(node -> former(node).stream()).filter(Version::isValid)
         .min(Comparator.comparing(Version::parse));
   }
 
@@ -120,7 +131,16 @@ public record WayBack(String playbook, Map<String, Map<String, String>> nodes, M
   }
 
   public static String text(List<String> nodes, Map<String, String> parameters) {
-    return Names.of(nodes) + " to " + Lines.squeezed(parameters.getOrDefault(VERSION, "the state before the run"));
+    var version = parameters.getOrDefault(VERSION, "");
+    if (!version.isEmpty()) {
+      return Names.of(nodes) + " to " + Lines.squeezed(version);
+    }
+    return Names.of(nodes) + " to the " + (changes(parameters).contains("files") ? "files" : "state") + " before the run";
+  }
+
+  /** The words of {@link #UNDOES_CHANGES} in a node's parameters. */
+  public static List<String> changes(Map<String, String> parameters) {
+    return List.of(parameters.getOrDefault(UNDOES_CHANGES, "").split(" ", -1));
   }
 
   /** The line of a summary that offers it, or says why not. */

@@ -13,6 +13,11 @@ import java.util.Optional;
 public record RollbackAdvice(RunRecord run, RunStore store) {
   /** Empty if the run can be rolled back, or if its journal has to be completed first. */
   public Optional<String> refusal() throws IOException {
+    if (run.rollbackNeeds().isPresent()) {
+      var ends = run.state().canGoOn() ? " Use `" + run.resume() + "` or `" + run.abort() + "`." : "";
+      return Optional.of(cannot("its playbook can undo only a run with " + run.rollbackNeeds().get() + ".") + ends
+          + other().map(text -> "\nupg: " + text).orElse(""));
+    }
     if (run.rollbackPlaybook().isEmpty() && run.finalized().isEmpty()) {
       var takeOver = run.isHalfDone() ? " and `--take-over " + name() + "`, then `" + run.abort() + "`." : ".";
       return Optional.of(cannot("its playbook named no rollback with `## @rollback PLAYBOOK`.")

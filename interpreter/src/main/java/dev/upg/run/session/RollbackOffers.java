@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /** Writes a run's way back for its lock, and words it for the operator who finds that lock. */
 final class RollbackOffers {
   /** The recorded parameters that say only what is installed. Others may be private. */
-  private static final Set<String> PUBLIC = Set.of(WayBack.VERSION, "packages", "image", WayBack.UNDOES);
+  private static final Set<String> PUBLIC = Set.of(WayBack.VERSION, "packages", "image", WayBack.UNDOES, WayBack.RESTORE_FILES);
 
   private RollbackOffers() {}
 
@@ -29,7 +29,7 @@ final class RollbackOffers {
         .filter(way.nodes()::containsKey).toList();
     var batch = (down.isEmpty() ? way : way.only(down)).inOrder(down::contains).getFirst();
     var settings = new TreeMap<>(batch.getKey()).entrySet().stream()
-        .filter(setting -> PUBLIC.contains(setting.getKey()))
+        .filter(setting -> PUBLIC.contains(setting.getKey()) && !setting.getValue().isEmpty())
         .map(setting -> " --set " + setting.getKey() + "=" + ShellQuote.word(setting.getValue()));
     return ShellQuote.word(way.playbook()) + " -i INVENTORY --limit "
         + ShellQuote.word(String.join(",", batch.getValue()))

@@ -85,7 +85,7 @@ public final class VersionHistory {
   public Set<String> formerVersions(String node) throws IOException {
     var versions = new LinkedHashSet<String>();
     for (int i = 0; has(i); i++) {
-      if (runs.get(i).nodes().contains(node) && isSameServer(runs.get(i).run(), node)) {
+      if (runs.get(i).nodes().contains(node) && runs.get(i).way().changesVersion(node) && isSameServer(runs.get(i).run(), node)) {
         runs.get(i).way().former(node).ifPresent(versions::add);
       }
     }
@@ -105,8 +105,8 @@ public final class VersionHistory {
       if (!isSameServer(run, node)) {
         continue;
       }
-      var way = run.wayBack().filter(found -> found.nodes().containsKey(node));
-      boolean stands = runs.get(i).nodes().contains(node);
+      var way = run.wayBack().filter(found -> found.changesVersion(node));
+      boolean stands = way.isPresent() && runs.get(i).nodes().contains(node);
       var left = way.isPresent() && !stands ? way.get().former(node) : run.versionLeftOn(node);
       current = current.or(() -> left);
       boolean hasArrived = current.filter(version -> WayBack.isSame(version, wanted)).isPresent();

@@ -80,11 +80,11 @@ class JobsContractTest {
   }
 
   @Test
-  void anUpgradeBeginsWithAtMostTenLinesOfParameters() {
+  void anUpgradeBeginsWithAtMostTwelveLinesOfParameters() {
     var lines = job("upgrade").unit().span().text().lines().toList();
     var parameters = IntStream.range(0, lines.size()).filter(at -> lines.get(at).startsWith("param "))
         .summaryStatistics();
-    assertTrue(parameters.getMax() - parameters.getMin() < 10, parameters::toString);
+    assertTrue(parameters.getMax() - parameters.getMin() < 12, parameters::toString);
   }
 
   @Test
@@ -92,6 +92,17 @@ class JobsContractTest {
     assertHas("upgrade", Stream.of(WAYS, PACE, List.of("update_os: bool")));
     assertHas("rollback", Stream.of(WAYS, PACE));
     assertHas("restart", Stream.of(PACE, List.of("files: list<string>", "command: string", "update_os: bool")));
+  }
+
+  @Test
+  void everyJobHasHooksAndCanUndoItsFiles() {
+    for (var job : CHANGING) {
+      assertHas(job, Stream.of(List.of("before_each: string", "after_each_local: string", "undo_command: string",
+          job.equals("upgrade") ? "files: list<string>" : "restore_files: string")));
+      var program = job(job);
+      assertTrue(Term.of(program.unit(), program.module())
+          .reaches(function -> function.signature().name().equals("_run_hook")), job);
+    }
   }
 
   @Test

@@ -1,0 +1,48 @@
+package dev.upg.tests.library;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+
+/** The toy servers with jobs that take hooks, files and a command, as the ready-made ones do. */
+abstract class ToyJobs extends ToyServers {
+  @BeforeEach
+  void writeJobs() throws IOException {
+    write("leader", "");
+    editModule("scope around_stop(", "scope _unused(");
+    writeJob("upgrade", "## @rollback rollback.upg", "Upgrade", "changes", "Changes");
+    writeJob("rollback", "", "Rollback", "undo", "Undo");
+    writeJob("restart", "## @rollback restart.upg for files, undo_command", "Restart", "undo", "RestartUndo");
+  }
+
+  private void writeJob(String job, String mark, String target, String parameter, String record) throws IOException {
+    write(job + ".upg", """
+        %s
+        playbook "Toy"
+        use service
+        use "./toy.upg" as toy
+        param target from service.%s
+        param more from service.%s
+        param hooks from service.Hooks
+        param pace from service.Pace
+        param room: size = 1MiB
+        inventory { group db: toy.Member { nodes 3 } }
+        toy.roll(db, toy.for_%s(db, target, pace, %s: more), hooks)
+        """.formatted(mark, target, record, job, parameter));
+  }
+
+  void write(String file, String text) throws IOException {
+    Files.writeString(folder.resolve(file), text);
+  }
+
+  String read(String file) throws IOException {
+    return Files.readString(folder.resolve(file)).strip();
+  }
+
+  /** The options for these nodes and parameters, in which {@code DIR} is the folder. */
+  String[] on(String nodes, String... parameters) {
+    return Stream.concat(Stream.of("--limit", nodes), Stream.of(parameters).flatMap(one -> Stream.of("--set", one.replace("DIR", folder.toString()))))
+        .toArray(String[]::new);
+  }
+}
