@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 final class Index {
   private static final Pattern MARK = Pattern
       .compile(
-          "\\s*## *@(?:(?:undo|scope|leader-last|deprecated +use) +(\\S+)|(?:after|needs) +(.+)|(?:least|keeps|versions|excuses) +(\\S+))");
+          "\\s*## *@(?:(?:undo|scope|leader-last|deprecated +use) +(\\S+)|(?:after|needs) +(.+)|(?:least|keeps|versions|excuses|current) +(\\S+))");
   private static final Pattern MARK_NAME = Pattern.compile("[^\\s,]+");
 
   private final SourceUnit unit;

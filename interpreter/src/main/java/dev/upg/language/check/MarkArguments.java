@@ -42,7 +42,7 @@ record MarkArguments(CheckedFunction function, Marks written) {
       case UNDO, SCOPE -> new Form(" NAME", 1, 1, Type.FUNCTION, Type.FUNCTION);
       case TAKES -> new Form(" DURATION", 1, 1, Type.DURATION, Type.DURATION);
       case LEAST -> new Form(" PARAMETER DURATION", 2, 2, Type.PARAMETER, Type.DURATION);
-      case KEEPS -> new Form(" PARAMETER", 1, 1, Type.PARAMETER, Type.PARAMETER);
+      case KEEPS, CURRENT -> new Form(" PARAMETER", 1, 1, Type.PARAMETER, Type.PARAMETER);
       case AFTER -> new Form(" NAME, …", 1, MANY, Type.FUNCTION, Type.FUNCTION);
       case NEEDS -> new Form(" NAME, … [for GROUP, …]", 1, MANY, Type.NEED, Type.NEED);
       case VERSIONS -> new Form(" PARAMETER FROM [TO]", 2, 3, Type.PARAMETER, Type.VERSION);
@@ -76,6 +76,7 @@ record MarkArguments(CheckedFunction function, Marks written) {
     return switch (kind) {
       case HARMFUL -> unless(function.declaration() instanceof Declaration.Scope scope && !scope.staysOnFailure(),
           "needs a scope without `leave on failure skip`");
+      case CURRENT -> unless(function.declaration() instanceof Declaration.Scope, "needs a scope");
       case STATUS -> unless(function.signature().kind() == Signature.Kind.PROBE
           && function.declaration() instanceof Declaration.Function declared && declared.body().isPresent()
           && function.module().uses().values().stream().filter(used -> used.isLibrary() && used.name().equals("report"))

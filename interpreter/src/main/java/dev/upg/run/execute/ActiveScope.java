@@ -76,6 +76,7 @@ record ActiveScope(CheckedFunction function, String shown, String defaultCaption
             .findFirst()
             .map(function -> new ActiveScope(function, entered.shown(), entered.enterText(),
                 function.declaration().span(), Calls.insideScope(function, saved.values(), frame))));
+    scope.ifPresent(found -> new CurrentArgument(found.function, found.inside).update());
     scope.map(EnterValues::new).ifPresent(EnterValues::recall);
     return scope.filter(ActiveScope::canLeave);
   }
@@ -106,6 +107,7 @@ record ActiveScope(CheckedFunction function, String shown, String defaultCaption
     var saved = inside.ledger().history().scope(place())
         .flatMap(entered -> saved(entered, inside)).filter(record -> record.type().equals(name(function)));
     saved.ifPresent(record -> record.values().forEach(inside.environment()::set));
+    new CurrentArgument(function, inside).update();
     return saved.isPresent() && variables().allMatch(inside.environment()::has);
   }
 
@@ -147,6 +149,7 @@ record ActiveScope(CheckedFunction function, String shown, String defaultCaption
     if (inside.environment().has(ScopeCall.LABEL)) {
       values.put(ScopeCall.LABEL, inside.environment().get(ScopeCall.LABEL));
     }
+    values.putAll(new CurrentArgument(function, inside).toSave());
     values.values().removeIf(Value.Function.class::isInstance);
     return new Entry.ScopeEntered(now, place(), inside.node(), shown, before(),
         Optional.of(inside.ledger().results().storedOften(new Value.Fields(name(function), values))), caption(),

@@ -8,6 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Resumes in which the list of a scope, or its {@code enter if}, has another value. */
 final class VaryingScopesTest {
@@ -75,6 +77,25 @@ final class VaryingScopesTest {
   void itIsNotEnteredForABlockThatHasEnded() {
     failAt("verify", single(""));
     assertResume(single("a"), "verify");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'## @current hooks', hooks, fixed", "'', hooks, typo", "'## @current hooks', hooks.with(count: 2), typo"})
+  void onlyAMarkedSetOfParametersReachesALeaveThatHasFailed(String mark, String argument, String sent) {
+    var playbook = """
+        record Hooks { last: string = "typo"; count: int = 1 }
+        param hooks from Hooks
+        %s
+        scope around(hooks: Hooks) {
+          enter { remote kv[0] "first" }
+          leave { remote kv[0] "${hooks.last}" }
+        }
+        with around(%s) { remote kv[0] "work" }
+        """.formatted(mark, argument);
+    run.failing.add("n1 typo");
+    assertEquals(Outcome.FAILED, run.run(playbook));
+    run.run(playbook.replace("typo", "fixed"));
+    assertRan(sent);
   }
 
   private static String list(String items) {
