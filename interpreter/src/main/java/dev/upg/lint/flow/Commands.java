@@ -133,12 +133,27 @@ public final class Commands {
         return;
       }
     }
+    int first = found.size();
     Children.each(term.node(), child -> collect(term.at(child), scopes, found));
+    if (!scopes && term.node() instanceof Statement.With) {
+      var undone = leaves(term).stream().flatMap(leave -> outsideScopes(leave).stream())
+          .flatMap(program -> table.undoes(program).stream()).toList();
+      found.subList(first, found.size()).removeIf(change -> {
+        var needed = of(change).stream().flatMap(program -> table.undoOf(program).stream()).toList();
+        return !needed.isEmpty() && undone.containsAll(needed);
+      });
+    }
     if (term.isChange()) {
       unmarkedCallee(term).filter(callee -> scopes || !(callee.node() instanceof Declaration.Scope)).ifPresentOrElse(
           callee -> Bodies.statements(callee.node()).forEach(statement -> collect(callee.at(statement), scopes, found)),
           () -> found.add(term));
     }
+  }
+
+  /** The {@code leave} blocks of the user's scopes in a {@code with}. */
+  static List<Term> leaves(Term with) {
+    return ((Statement.With) with.node()).scopes().stream().flatMap(call -> with.at(call).callee().stream())
+        .map(scope -> scope.at(((Declaration.Scope) scope.node()).leave())).toList();
   }
 
   /** The changes that take a server down, whether or not it is healthy afterwards. */

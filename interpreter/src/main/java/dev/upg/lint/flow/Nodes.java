@@ -124,9 +124,13 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
 
   /** Whether the filters only leave some nodes out, as opposed to picking some. */
   public boolean areMost() {
-    return filters.stream().allMatch(filter -> filter.node() instanceof Expression.Binary test
+    return filters.stream().allMatch(Nodes::keepsMost);
+  }
+
+  public static boolean keepsMost(Term filter) {
+    return filter.node() instanceof Expression.Binary test
         ? Set.of(BinaryOperator.NOT_EQUAL, BinaryOperator.NOT_IN, BinaryOperator.LESS).contains(test.operator())
-        : isDue(filter));
+        : isDue(filter);
   }
 
   /** Whether the condition is false only for a node that needs nothing. */

@@ -84,21 +84,32 @@ public final class Undoing implements Paths<Map<String, Expression>> {
       return before;
     }
     var open = new HashMap<>(before);
-    changes.forEach(change -> apply(change, open));
+    changes.forEach(change -> apply(Term.of(change, module), open, key -> {
+      if (counts.test(change, key)) {
+        open.putIfAbsent(key, change);
+      }
+    }));
     return open;
   }
 
-  private void apply(Expression call, Map<String, Expression> open) {
-    Consumer<String> opens = key -> {
-      if (counts.test(call, key)) {
-        open.putIfAbsent(key, call);
-      }
-    };
+  /** A {@code leave} may also undo what the block has set. */
+  @Override
+  public Map<String, Expression> left(Statement.With with, Map<String, Expression> before) {
+    if (before.isEmpty()) {
+      return before;
+    }
+    var open = new HashMap<>(before);
+    for (var leave : Commands.leaves(Term.of(with, module))) {
+      functions.changes(leave.node(), leave.module()).forEach(change -> apply(leave.at(change), open, key -> {}));
+    }
+    return open;
+  }
+
+  private void apply(Term change, Map<String, Expression> open, Consumer<String> opens) {
     Consumer<String> closes = key -> {
       open.remove(key);
       closed.add(key);
     };
-    var change = Term.of(call, module);
     change.called().ifPresent(function -> {
       closes.accept(function.module().shownName() + "." + function.signature().name());
       functions.summary(function).closes().forEach(closes);

@@ -2,10 +2,14 @@ package dev.upg.lint.rule;
 
 import dev.upg.language.check.Mark;
 import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.command.FileChange;
 import dev.upg.language.command.Invocation;
+import dev.upg.language.command.ShellCommand;
 import dev.upg.language.meaning.Changes;
 import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.language.meaning.Checks;
+import dev.upg.language.meaning.Term;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
@@ -45,7 +49,10 @@ record CommandOrder(Place at, Commands commands) {
       var step = steps.get(i);
       var before = steps.subList(0, i);
       var after = steps.subList(i + 1, steps.size());
-      if (stages(step) && isTooLate(step, before, after)) {
+      if (is(Trait.BOOTSTRAPS, step) && isForEachNode(step.event)) {
+        report(step, "This starts a new cluster on one node after another", "each forms a cluster of its own",
+            "Start the server in the usual way, so that it joins the others. Bootstrap only one node, when all are down.");
+      } else if (stages(step) && isTooLate(step, before, after)) {
         report(step, "This change comes only after the restart", "the running server may never see it",
             "Make the change first, then restart.");
       } else if (is(Trait.STARTS, step) && step.program.has("start") && isStillRunning(step, before)) {
@@ -56,9 +63,9 @@ record CommandOrder(Place at, Commands commands) {
             "Stop and start the node of this round.");
       } else if (drains(step) && comesLast(step, before, after)) {
         report(step, "The server is drained only after it went down", "its clients were cut off", "Drain it first.");
-      } else if (is(Trait.STARTS, step) && followsSignal(step, before)) {
-        report(step, "This may start before the old process has exited", "a signal doesn't wait",
-            "After the signal, `wait until` the process is gone.");
+      } else if ((is(Trait.STARTS, step) || touchesData(step)) && followsPendingStop(step, before)) {
+        report(step, "This may run before the old process has exited", "the stop doesn't wait for that",
+            "After the stop, `wait until` the process is gone.");
       } else if (is(Trait.PROMOTES, step) && !isFenced(step, before)) {
         report(step, "A replica is promoted while the primary may take writes", "writes to the old primary are lost",
             "First stop the primary or make it read-only, and wait until the replica has caught up.");
@@ -131,15 +138,42 @@ record CommandOrder(Place at, Commands commands) {
         && after.stream().noneMatch(this::mayEnd);
   }
 
-  private boolean followsSignal(Step start, List<Step> before) {
-    return before.reversed().stream().filter(step -> step.node().equals(start.node()) && mayEnd(step)).limit(1)
-        .anyMatch(kill -> is(Trait.DISRUPTS, kill) && kill.program.text().matches("(p?kill|killall)(?!.* -(w|-wait)).*")
-            && before.stream().skip(before.indexOf(kill))
-                .noneMatch(step -> step.program.isPolled() || step.program.program().matches("sleep|tail|wait"))
-            && at.trace().after(kill.event).limit((long) start.event.index() - kill.event.index())
-                .map(event -> event.term().node())
-                .noneMatch(node -> node instanceof WaitUntil || node instanceof Statement.Ensure
-                    || node instanceof Statement.Require || node instanceof Statement.Pause));
+  /** A condition or a test in the script may pick one node, unless it only leaves some out. */
+  private boolean isForEachNode(Trace.Event event) {
+    return !commands.has(Trait.TESTS, event.term()) && event.conditions().allMatch(Nodes::keepsMost)
+        && event.inside(Foreach.class).stream().filter(loop -> commands.concerns(event.term(), (Foreach) loop.node()))
+            .flatMap(loop -> Nodes.traced((Foreach) loop.node(), loop).stream())
+            .anyMatch(nodes -> nodes.areMost() && !nodes.isSingle());
+  }
+
+  private boolean touchesData(Step step) {
+    return FileChange.in(List.of(step.program), "").stream()
+        .anyMatch(file -> FileChange.isData(file.source(), commands.table()));
+  }
+
+  private boolean followsPendingStop(Step step, List<Step> before) {
+    return before.reversed().stream().filter(earlier -> earlier.node().equals(step.node()) && mayEnd(earlier)).limit(1)
+        .anyMatch(stop -> is(Trait.DISRUPTS, stop) && is(Trait.STOPS, stop)
+            && (is(Trait.NO_WAIT, stop) || isInBackground(stop))
+            && before.stream().skip(before.indexOf(stop) + 1L).noneMatch(later -> waits(later.program))
+            && at.trace().after(stop.event).limit((long) step.event.index() - stop.event.index())
+                .noneMatch(later -> waits(later.term())));
+  }
+
+  private boolean isInBackground(Step stop) {
+    return stop.event.term().node() instanceof Expression.RemoteCommand command
+        && at.functions().text(command).unwrapped().stream()
+            .anyMatch(one -> one.after() == ShellCommand.Joint.BACKGROUND && commands.is(Trait.STOPS, one.invocation()));
+  }
+
+  private boolean waits(Invocation program) {
+    return program.isPolled() || program.program().matches("sleep|tail|wait") || commands.is(Trait.CHECKS, program);
+  }
+
+  private boolean waits(Term term) {
+    var node = term.node();
+    return node instanceof WaitUntil || node instanceof Statement.Ensure || node instanceof Statement.Require
+        || node instanceof Statement.Pause || (!term.isChange() && commands.of(term).stream().anyMatch(this::waits));
   }
 
   private boolean isFenced(Step step, List<Step> before) {

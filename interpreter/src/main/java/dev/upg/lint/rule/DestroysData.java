@@ -91,7 +91,7 @@ final class DestroysData {
       var path = commands.files(term).stream().filter(file -> file.deletesData(commands.table())).findFirst();
       if (path.isPresent()) {
         return Optional
-            .of("`" + path.get().source().replaceAll("<([\\w.]*)>", "\\${$1}") + "` looks like a server's data");
+            .of("`" + path.get().deleted().replaceAll("<([\\w.]*)>", "\\${$1}") + "` looks like a server's data");
       }
     }
     return Optional.of("can't be undone")
@@ -123,8 +123,16 @@ final class DestroysData {
   private static boolean isRestored(Trace.Event event, Trace trace, Commands commands) {
     return Stream.concat(Stream.of(event), trace.after(event)).filter(later -> isInSameRound(event, later))
         .map(Trace.Event::term)
-        .anyMatch(later -> commands.has(Trait.RESTORES, later) || commands.files(later).stream()
-            .anyMatch(
-                file -> file.kind() != FileChange.Kind.EDITS && FileChange.isData(file.target(), commands.table())));
+        .anyMatch(later -> commands.has(Trait.RESTORES, later) || copiesDataIn(later, commands));
+  }
+
+  /** The copy that has deleted the data doesn't bring it back. */
+  private static boolean copiesDataIn(Term change, Commands commands) {
+    var files = commands.files(change);
+    var table = commands.table();
+    var mirrored = files.stream().filter(file -> file.kind() == FileChange.Kind.MIRRORS && file.deletesData(table))
+        .map(FileChange::source).toList();
+    return files.stream().anyMatch(file -> file.kind() != FileChange.Kind.EDITS && !mirrored.contains(file.source())
+        && FileChange.isData(file.target(), table));
   }
 }

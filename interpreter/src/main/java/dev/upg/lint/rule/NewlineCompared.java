@@ -1,5 +1,6 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
@@ -7,13 +8,9 @@ import dev.upg.language.tree.TemplatePart;
 import dev.upg.lint.Edit;
 import dev.upg.lint.Place;
 import java.util.List;
-import java.util.Set;
 
 /** What a command printed, compared with a text that has no end of a line: {@code .stdout == "ok"}. */
 final class NewlineCompared {
-  /** Programs that print no newline of their own at the end, or may not. */
-  private static final Set<String> EXACT = Set.of("printf", "curl", "wget", "tr", "head", "openssl");
-
   private NewlineCompared() {}
 
   static void comparison(Expression.Binary comparison, Place at) {
@@ -48,9 +45,8 @@ final class NewlineCompared {
   }
 
   private static boolean endsLines(Expression.RemoteCommand command, Place at) {
-    var commands = at.functions().text(command).commands();
-    return !commands.isEmpty() && !EXACT.contains(commands.getLast().program())
-        && !(commands.getLast().program().equals("echo") && commands.getLast().hasArgument("-n"));
+    var programs = at.commands().of(at.term(command));
+    return !programs.isEmpty() && !at.commands().is(Trait.NO_NEWLINE, programs.getLast());
   }
 
   private static boolean isWithoutNewline(Expression expression, Place at) {

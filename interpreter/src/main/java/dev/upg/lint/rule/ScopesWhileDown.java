@@ -37,19 +37,6 @@ final class ScopesWhileDown {
             .related(down.span(), "no health check follows in this block"));
   }
 
-  /** A scope with no change in it, and the restart after it. */
-  static void beforeTheRestart(Statement.With with, Place at) {
-    var commands = at.commands();
-    if (!at.module().isLibrary() && commands.changes(at.term(with.body())).isEmpty()
-        && commands.disruptions(at.term(with)).isEmpty()) {
-      at.following(with).filter(next -> !commands.disruptions(at.term(next)).isEmpty()).findFirst()
-          .filter(next -> !Children.any(next, Statement.With.class::isInstance))
-          .ifPresent(next -> at.report("This scope ends before the server goes down", with.scopes().getLast().span(),
-              "restored at the end of the block", "Move the restart and its health check into the block.")
-              .related(next.span(), "runs without it"));
-    }
-  }
-
   /** The library's own scopes are looked at in the library. */
   static void drainingScope(Statement.With with, Place at) {
     for (var scope : with.scopes()) {

@@ -120,7 +120,9 @@ final class WeakGate {
   /** The only wait can be answered by the old process, if nothing in the loop tells it from the new one. */
   private static void delayed(Foreach loop, Place at) {
     Loops.disruptions(at.term(loop), at).stream().findFirst()
-        .filter(change -> at.commands().has(Trait.DELAYED, change)).ifPresent(change -> {
+        .filter(change -> at.commands().has(Trait.DELAYED, change) || at.commands().of(change).stream()
+            .anyMatch(program -> at.commands().restarts(program) && at.commands().is(Trait.NO_WAIT, program)))
+        .ifPresent(change -> {
           var parts = at.term(loop.body()).parts(part -> !part.isItemOf(loop));
           var waits = parts.stream().filter(part -> part.node() instanceof WaitUntil).toList();
           if (waits.size() == 1

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The mistakes in {@code lint/outages.txt}, {@code data.txt} and {@code library-calls.txt} are found, and their correct neighbors pass. The first describes the format. */
+/** The mistakes in {@code lint/outages.txt} and the tables beside it are found, and their correct neighbors pass. The first describes the format. */
 @Gate
 final class OutagesTest {
   @Test
@@ -108,6 +108,11 @@ final class OutagesTest {
   @TestFactory
   List<DynamicTest> data() {
     return cases("lint/data.txt");
+  }
+
+  @TestFactory
+  List<DynamicTest> protections() {
+    return cases("lint/protections.txt");
   }
 
   private static List<DynamicTest> cases(String name) {
