@@ -77,6 +77,14 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
         .findFirst().map(group -> new Nodes(group, List.of()));
   }
 
+  /** Whether a list comes from the field that is named after a role. */
+  static boolean isField(Term list, String role) {
+    var value = list.byDefault();
+    return value.calls("where", "sort_by")
+        ? isField(value.arguments().getFirst(), role)
+        : value.isField(Pattern.quote(role) + "s?");
+  }
+
   /** Some nodes of the one group that the library has made an action's cluster from. Other records may hold only those that are down. */
   private static Optional<Nodes> ofOnlyGroup(Expression.Member field, Term context) {
     var record = context.at(field.target());

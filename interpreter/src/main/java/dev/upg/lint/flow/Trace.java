@@ -53,6 +53,12 @@ public final class Trace {
       return node().flatMap(Nodes::having);
     }
 
+    /** By the group of its node. Where that is unknown, as in a module, by the field that its loop goes through. */
+    public boolean hasRole(String role) {
+      return nodes().map(nodes -> nodes.are(role)).orElseGet(() -> node().stream()
+          .anyMatch(node -> node.declaration() instanceof Foreach loop && Nodes.isField(node.at(loop.items()), role)));
+    }
+
     public boolean isScope() {
       return term.calls(function -> function.declaration() instanceof Declaration.Scope);
     }
@@ -190,8 +196,7 @@ public final class Trace {
   /** Its marks of this kind that apply to its node, with those of the server that it takes down. */
   public Stream<Mark> marks(Event event, Mark.Kind kind) {
     return marked(event).flatMap(function -> function.marks().all().stream()).filter(mark -> mark.kind() == kind
-        && (mark.groups().isEmpty()
-            || event.nodes().filter(nodes -> mark.groups().stream().anyMatch(nodes::are)).isPresent()));
+        && (mark.groups().isEmpty() || mark.groups().stream().anyMatch(event::hasRole)));
   }
 
   /** Whether a name in those {@link #marks} stands for the function of this call. */

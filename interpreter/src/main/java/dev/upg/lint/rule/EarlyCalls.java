@@ -28,9 +28,9 @@ final class EarlyCalls {
           .forEach(name -> after(event, name,
               other -> trace.refersTo(event, name, other.term()) && other.term().isChange(), at));
       if (!roles.isEmpty() && trace.disrupts(event) && !event.is(Mark.Step.INSTALL) && !event.is(Mark.Step.START)
-          && roles.stream().anyMatch(role -> has(event, role))) {
-        roles.stream().takeWhile(role -> !has(event, role))
-            .forEach(role -> after(event, role, other -> trace.disrupts(other) && has(other, role), at));
+          && roles.stream().anyMatch(event::hasRole)) {
+        roles.stream().takeWhile(role -> !event.hasRole(role))
+            .forEach(role -> after(event, role, other -> trace.disrupts(other) && other.hasRole(role), at));
       }
     }
   }
@@ -51,10 +51,6 @@ final class EarlyCalls {
             "is for the end of a rollout", "Move it after the loop."));
       }
     }
-  }
-
-  private static boolean has(Trace.Event event, String role) {
-    return event.nodes().filter(nodes -> nodes.are(role)).isPresent();
   }
 
   private static void after(Trace.Event event, String name, Predicate<Trace.Event> comesFirst, Place at) {
