@@ -107,6 +107,11 @@ public final class Checks {
     return new Checks(false, 0).of(condition, wanted).gate();
   }
 
+  /** Whether this calls the library's module {@code file}, which works just as well while the server is down. */
+  public static boolean isAboutFiles(Term call) {
+    return call.calls(function -> function.module().isLibrary() && function.module().name().equals("file"));
+  }
+
   private Check of(Term term, boolean wanted) {
     Function<Expression, Check> part = inner -> of(term.at(inner), wanted);
     var check = switch (term.node()) {
@@ -225,6 +230,9 @@ public final class Checks {
   }
 
   private Check probe(Term call, CheckedFunction function, boolean wanted) {
+    if (isAboutFiles(call)) {
+      return NONE;
+    }
     var signature = function.signature();
     var marks = function.marks();
     if (marks.has(Mark.Kind.GATE)) {

@@ -48,7 +48,7 @@ public final class Commands {
     return table;
   }
 
-  /** The programs of a command, or an HTTP request. Empty for anything else. */
+  /** The programs of a command, or what stands for an HTTP request or a {@code file.write}. Empty for anything else. */
   public List<Invocation> of(Term term) {
     return term.hasArguments() ? read(term) : read.computeIfAbsent(term.node(), any -> read(term));
   }
@@ -56,6 +56,10 @@ public final class Commands {
   private List<Invocation> read(Term term) {
     if (term.node() instanceof Expression.RemoteCommand command) {
       return in(functions.text(command).text(), command, term);
+    }
+    if (!term.module().isLibrary()
+        && term.calls(function -> function.module().isLibrary() && function.qualifiedName().equals("file.write"))) {
+      return List.of(new Invocation(List.of("tee", term.argument("path").orElseThrow().text())));
     }
     return !term.module().isLibrary() && term.calls(function -> function.module().name().equals("http"))
         && term.calls("query", "get", "ask", "reply", "send", "send_once", "tell", "tell_once")

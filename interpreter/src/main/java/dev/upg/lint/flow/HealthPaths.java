@@ -135,7 +135,11 @@ public final class HealthPaths implements Paths<Health> {
     for (var call : with.scopes().reversed()) {
       var scope = function.at(call).callee();
       if (scope.isPresent() && scope.get().node() instanceof Declaration.Scope declared) {
-        now = inside(function.at(call), scope.get().at(declared.leave()), outerCall.orElse(call), now);
+        var left = inside(function.at(call), scope.get().at(declared.leave()), outerCall.orElse(call), now);
+        // What the scope itself has taken down is down only if it was entered.
+        boolean mayBeSkipped = !declared.condition().map(test -> scope.get().at(test).truth().orElse(false)).orElse(true)
+            && commands.disruptions(function.at(call)).isEmpty();
+        now = mayBeSkipped ? left.join(now) : left;
       }
     }
     restoring = wasRestoring;

@@ -4,6 +4,7 @@ import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.Mark;
 import dev.upg.language.command.Invocation;
+import dev.upg.language.meaning.Checks;
 import dev.upg.language.meaning.Gate;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.meaning.Vocabulary;
@@ -99,7 +100,7 @@ public final class Looking implements Paths<Boolean> {
   private boolean isOnlyAboutHosts(Term test, Function<Term, String> name) {
     Predicate<Term> isAboutHost = part -> {
       var text = name.apply(part) + functions.commands().of(part).stream().map(Invocation::text).toList();
-      return Vocabulary.HOST.names(text) && !Vocabulary.UP.names(text.replace("running_", ""))
+      return (Vocabulary.HOST.names(text) || Checks.isAboutFiles(part)) && !Vocabulary.UP.names(text.replace("running_", ""))
           && !part.marks().checksHealth()
           && !part.calls("version") && !(test.calls("all") && text.contains("version"));
     };
@@ -118,7 +119,8 @@ public final class Looking implements Paths<Boolean> {
     }
     var step = change.marks().step().filter(any -> !module.isLibrary());
     return looked || step.equals(Optional.of(Mark.Step.PREFLIGHT)) || (summary.filter(Summary::looks).isPresent()
-        && !change.calls(this::checksOnlyItsSetting) && step.filter(UNRELATED::contains).isEmpty());
+        && !change.calls(this::checksOnlyItsSetting) && !Checks.isAboutFiles(change)
+        && step.filter(UNRELATED::contains).isEmpty());
   }
 
   /** A library scope can't check the cluster's health if its module has no gate for it, as with a load balancer. */

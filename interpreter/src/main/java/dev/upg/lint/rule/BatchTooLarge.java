@@ -39,12 +39,25 @@ final class BatchTooLarge {
             "Restart them one by one in a `foreach`, with a health check after each.").certain(false);
       }
     });
+    on.each(Statement.With.class, (with, at) -> with.lists().forEach(list -> scopes(with, list, at)));
     // A function's list and batch size may be known only at its call.
     on.each(Statement.Evaluate.class, (step, at) -> at.term(step.expression()).callee()
         .filter(any -> at.counts(new Hazard.TakesDown()).test(step.expression()))
         .ifPresent(callee -> callee.parts().stream().filter(part -> part.node() instanceof Foreach)
             .forEach(
                 loop -> check(loop, Optional.of(step.span()).filter(any -> !loop.module().equals(at.module())), at))));
+  }
+
+  /** The scopes of a list are all open at once, so one that stops its item stops them all. */
+  private static void scopes(Statement.With with, Statement.ScopeList list, Place at) {
+    var scope = with.scopes().get(list.scope());
+    if (Nodes.of(at.term(list.items())).filter(nodes -> nodes.areMost() && !nodes.isSingle()).isPresent()
+        && at.counts(new Hazard.TakesDown()).test(scope) && at.term(scope).calls(called -> at.functions().summary(called).disrupts())
+        && at.commands().disruptions(at.term(scope)).stream().flatMap(change -> change.parts().stream())
+            .anyMatch(part -> part.declaration().equals(list))) {
+      at.report("This scope takes all of these servers down at once", list.items().span(), "none is restored before the block ends",
+          "Put the `with` inside a `foreach` loop, with a health check after each node.").certain(false);
+    }
   }
 
   /** {@code call} is where to report a loop of another file. */

@@ -30,8 +30,12 @@ record CommandOrder(Place at, Commands commands) {
   private record Step(Trace.Event event, Invocation program) {
     /** Whether both may be about the same group. */
     boolean isNear(Step other) {
-      return event.nodes().map(Nodes::group)
+      return isLocal() == other.isLocal() && event.nodes().map(Nodes::group)
           .flatMap(own -> other.event.nodes().map(Nodes::group).map(own::equals)).orElse(true);
+    }
+
+    private boolean isLocal() {
+      return event.node().filter(node -> node.calls("this_machine")).isPresent();
     }
 
     Optional<String> node() {

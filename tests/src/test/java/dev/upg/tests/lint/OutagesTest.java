@@ -90,6 +90,21 @@ final class OutagesTest {
         .map(one -> one.severity().word() + " " + one.code().word()).toList());
   }
 
+  @ParameterizedTest
+  @CsvSource({"cluster.metas, true", "cluster.metas order by cluster.leads(node), false", "cluster.collectors, false"})
+  void aLoopInAModuleHasTheRoleOfItsField(String items, boolean isReported) {
+    var module = Programs.compile("""
+        module steps
+        use pegasus
+        use service
+        action roll(cluster: pegasus.Cluster, rollout: service.Rollout) {
+          foreach node in %s { cluster.stop(node, rollout) }
+        }
+        """.formatted(items), Programs.RESOURCES.resolve("lint/steps.upg"));
+    assertEquals(isReported,
+        Linted.all(module, Profile.STANDARD).stream().anyMatch(one -> one.code().word().equals("leader-not-last")));
+  }
+
   @TestFactory
   List<DynamicTest> commands() {
     return cases("lint/outages.txt");
