@@ -1,6 +1,7 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.check.Mark;
 import dev.upg.language.check.Marks;
 import dev.upg.language.source.SourceFile;
@@ -24,7 +25,7 @@ final class BadMark {
       + "(?:\\s*(?:#.*\\s+)*+(?:module|playbook)|\\h*(?:param|type|\\w+(?=\\h*:)|(?:fun|probe|action|scope)(?=\\h+\\S+\\h*=)))\\b"
       + "|^\\h*param\\b.*## ?@internal\\h*$");
 
-  private static final Pattern ROLLBACK = Pattern.compile("(?m)^\\h*## ?@rollback\\h+\\S");
+  private static final Pattern ROLLBACK = Pattern.compile("(?m)^\\h*## ?(@rollback\\h+\\S.*)");
 
   private BadMark() {}
 
@@ -34,6 +35,18 @@ final class BadMark {
           mistake.label(), "`upg explain bad-mark` lists the marks and their arguments."));
     }
     Subject.files(at.module()).forEach(file -> elsewhere(file, at));
+    at.program().ifPresent(program -> rollbackParameters(program, at));
+  }
+
+  private static void rollbackParameters(CheckedProgram program, Place at) {
+    var file = program.unit().span().file();
+    for (var name : Docs.rollbackParameters(program.unit().doc())) {
+      var mark = ROLLBACK.matcher(file.text());
+      if (!program.declaredParameters().containsKey(name) && mark.find()) {
+        at.report("The parameter `" + name + "` is not defined", new Span(file, mark.start(1), mark.end(1)),
+            "so this applies to every run", "After `for`, list only parameters of this playbook.");
+      }
+    }
   }
 
   /** Marks of a file that stand in no comment of a function. */

@@ -105,6 +105,20 @@ final class OutagesTest {
         Linted.all(module, Profile.STANDARD).stream().anyMatch(one -> one.code().word().equals("leader-not-last")));
   }
 
+  @ParameterizedTest
+  @CsvSource({"undo_command, false", "undo, true"})
+  void aRollbackIsOnlyForDeclaredParameters(String name, boolean isReported) {
+    var playbook = Programs.compile("""
+        ## @rollback back.upg for files, %s
+        playbook "Undone"
+        use service
+        param changes from service.Changes
+        inventory { group db { nodes 1 } }
+        """.formatted(name), Programs.RESOURCES.resolve("lint/undone.upg"));
+    assertEquals(isReported,
+        Linted.all(playbook, Profile.STANDARD).stream().anyMatch(one -> one.code().word().equals("bad-mark")));
+  }
+
   @TestFactory
   List<DynamicTest> commands() {
     return cases("lint/outages.txt");

@@ -77,18 +77,27 @@ final class Mutator {
     };
   }
 
-  /** Replaces the first scope with plain statements around the block. */
+  /** Replaces the first scope with plain statements around the block. The hooks set nothing, so they stay. */
   private void unscope(Statement.With with) {
-    var others = with.scopes().stream().skip(1).map(scope -> scope.span().text()).toList();
+    with.scopes().stream().filter(scope -> !name(scope).equals("around")).findFirst()
+        .ifPresent(scope -> unscope(with, scope));
+  }
+
+  private void unscope(Statement.With with, Expression replaced) {
+    var others = with.scopes().stream().filter(scope -> !scope.equals(replaced)).map(scope -> scope.span().text()).toList();
     var block = (others.isEmpty() ? "step \"unscoped\"" : "with " + String.join(", ", others)) + " "
         + with.body().span().text();
-    var scope = program.module().called((Expression.Call) with.scopes().getFirst()).orElseThrow().signature().name();
+    var scope = name(replaced);
     // This one moves data, and no public function moves it back.
     if (!scope.equals("leaders_away")) {
       var setting = setting(scope);
       add(Operator.UNSCOPE, with, with.span(), String.join("\n", setting.statement.formatted(setting.during), block,
           setting.statement.formatted(setting.after)));
     }
+  }
+
+  private String name(Expression scope) {
+    return program.module().called((Expression.Call) scope).orElseThrow().signature().name();
   }
 
   private record Setting(String statement, String during, String after) {}
