@@ -81,6 +81,24 @@ class DiscoveryTest extends CommandsInFolder {
         "The `port` that was found on `kv-1` is not a valid `int`");
   }
 
+  @Test
+  void commandsRunAsTheUserThatWasFoundAlsoInAResume() throws IOException {
+    write("a.upg", PLAYBOOK.replace("DIR", folder.toString()).replace("other: \"x\"", "become: text.find(\"become=(.*)\")"));
+    write("kv-2", "home=/opt\nbecome=no-such-user\n");
+    assertSays(run("plan", "a.upg", "-i", "hosts.ini").out(), "become=no-such-user");
+    assertEquals(Exit.STOPPED, run("run", "a.upg", "-i", "hosts.ini").code());
+    write("kv-2", "home=/opt\n");
+    assertSays(run("resume").out(), "no-such-user");
+    assertTrue(Files.exists(folder.resolve("kv-2")));
+  }
+
+  @Test
+  void aVariableCalledBecomeIsOnlyAVariable() throws IOException {
+    write("a.upg", PLAYBOOK.replace("unit", "become").replace("DIR", folder.toString()));
+    write("kv-1", "home=/opt\nbecome=no-such-user\n");
+    assertSays(run("run", "a.upg", "-i", "hosts.ini").out(), "kv-1 has /opt, 7000, no-such-user", "Succeeded");
+  }
+
   private static void assertSays(String text, String... parts) {
     for (var part : parts) {
       assertTrue(text.contains(part), part + " in\n" + text);
