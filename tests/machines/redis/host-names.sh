@@ -33,12 +33,15 @@ for node in "${NODES[@]}"; do expect "Redis on $node" "$(installed "$node" redis
 
 printf '%s\n' '[all:vars]' ansible_become=true >> inventory.ini
 echo new > note
-JOB=restart upg 0 run --set files=note=/etc/redis/note,note=/etc/redis/sentinel.note --set 'command=echo ran >> /var/tmp/restarted'
+JOB=restart upg 0 run --set files=note=/etc/redis/note,note=/etc/redis/sentinel.note --set 'command=echo ran >> /var/tmp/restarted' \
+  --set 'undo_command=rm -f /var/tmp/restarted'
 has_started m1 redis-server 4
 has_started m1 redis-sentinel 4
 for node in "${NODES[@]}"; do
   expect "the files on $node" "$(on "$node" cat /etc/redis/note /etc/redis/sentinel.note /var/tmp/restarted | xargs)" 'new new ran'
 done
+upg 0 rollback --yes
+for node in "${NODES[@]}"; do expect "what is left on $node" "$(on "$node" find /etc/redis /var/tmp -name '*note' -o -name restarted)" ''; done
 
 # In a copy without the failover step, the stop fails over.
 grep -vF 'step "fail over"' "$HERE/../../playbooks/redis/upgrade.upg" > upgrade.upg

@@ -86,7 +86,7 @@ final class RepeatPolicy {
       boolean isOthers = isAboutOthers(frame, seen);
       if (isGate(statement, frame)) {
         if (!isOthers) {
-          reconsider(frame, condition(statement), seen);
+          reconsider(frame, condition(statement), seen, producers(origins));
         }
         if (!(statement instanceof WaitUntil)) {
           ledger.verdicts().gate(frame.position(), condition(statement),
@@ -183,15 +183,17 @@ final class RepeatPolicy {
     }
     var seen = seen(gate, Optional.of(condition));
     if (!isAboutOthers(gate, seen)) {
-      reconsider(gate, Lines.oneLine(condition.span().text()), seen);
+      reconsider(gate, Lines.oneLine(condition.span().text()), seen, List.of());
     }
   }
 
   /**
    * A change is made again only with all that was made after it on the same node: whoever stops a server again, and doesn't start it, leaves it
    * down. So the last one comes first.
+   *
+   * @param rejected the changes whose results the gate has rejected
    */
-  private void reconsider(Frame gate, String condition, Finding seen) {
+  private void reconsider(Frame gate, String condition, Finding seen, List<Change> rejected) {
     var doubtful = inDoubt(gate, named(seen));
     // A repeat that can't be sent now would be sent by a later resume, when the cluster may not need or tolerate it.
     if (seen.unreachable().isPresent()
@@ -203,7 +205,12 @@ final class RepeatPolicy {
       var why = gate.isInLibrary()
           ? Lines.sentence(CheckNames.ofLibrary(gate)) + " still fails."
           : "This check still fails: " + condition;
-      rerun(decide(doubtful, why, RepeatPolicy::isRepeatable));
+      var again = new LinkedHashSet<>(decide(doubtful, why, RepeatPolicy::isRepeatable));
+      // This process has repeated them already, but before the changes that may cure them.
+      if (ledger.instructions().rerun() && !again.isEmpty()) {
+        inReach(rejected).stream().filter(RepeatPolicy::isRepeatable).forEach(again::add);
+      }
+      rerun(List.copyOf(again));
     }
   }
 

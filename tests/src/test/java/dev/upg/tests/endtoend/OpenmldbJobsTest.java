@@ -112,7 +112,7 @@ class OpenmldbJobsTest {
       assertFails(upgrade(cluster, "with cluster.leaders_away.*", "if true {", "tablet-2"),
           "tablet-2 was not stopped: it leads partition");
       assertFails(upgrade(cluster, " order by cluster.leads\\(node\\)", "", "nameserver-1"), "the leader goes last");
-      assertFails(upgrade(cluster, "(?s)step \"wait for jobs\".*?\n    }", "", "taskmanager-1"),
+      assertFails(upgrade(cluster, "(?s)step \"wait for jobs\".*?\n      }", "", "taskmanager-1"),
           "its local jobs would die");
       assertFails(upgrade(cluster, "step \"stop\".*", "", "apiserver-1"), "is running, so nothing was installed");
       assertTrue(cluster.state().servers().stream().allMatch(one -> one.starts() == 1 && one.running()));
@@ -128,7 +128,7 @@ class OpenmldbJobsTest {
   @Test
   void aTabletIsSafeWithoutTheOtherSteps() throws Exception {
     try (var run = new OpenmldbRun(Map.of(), "auto-failover-off")) {
-      var steps = "step \"(prepare|recover the data)\".*|(?s:step \"confirm the result\".*?\n    })";
+      var steps = "step \"(prepare|recover the data|verify)\".*|(?s:step \"confirm the result\".*?})";
       run.assertRestored(upgrade(run.cluster(), steps, "", "tablet-2"));
       run.assertNothingLost();
       assertEquals("0.9.2", run.cluster().component("tablet-2").version());

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Seed;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.PracticeCluster;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** An upgrade whose new version doesn't start on one server. The operator types the screen's rollback. */
+/** An upgrade with hooks and a file, whose new version doesn't start on one server. The operator types the screen's rollback. */
 record WayBack(PracticeCluster cluster, Path playbook, Path folder, Upg upg) {
   private static final List<String> POSITIONS = List.of("first", "middle", "last");
   private static final Pattern OFFER = Pattern.compile("(?m)^rollback +upg (rollback\\b.*?)(?: {3}.*)?$");
@@ -44,6 +45,8 @@ record WayBack(PracticeCluster cluster, Path playbook, Path folder, Upg upg) {
     control.inject(ClusterControl.NEVER_STARTS, broken);
     var failure = upg.expect(3, Stream.concat(Stream.of("run", "--yes"), options.stream()).toList());
     assertFalse(control.server(broken).running(), failure);
+    assertFalse(notes().isEmpty(), failure);
+    assertTrue(Files.exists(folder.resolve("drained")), failure);
     var offer = OFFER.matcher(failure).results().findFirst().orElseThrow(() -> new AssertionError(failure)).group(1);
 
     var rollback = upg.expect(0, List.of((offer + " --yes").split(" ")));
@@ -55,6 +58,8 @@ record WayBack(PracticeCluster cluster, Path playbook, Path folder, Upg upg) {
       assertTrue(after.server(server.name()).running(), output);
     }
     assertTrue(after.healthy(), output);
+    assertEquals(List.of(), notes(), output);
+    assertFalse(Files.exists(folder.resolve("drained")), output);
     assertEquals(before.settings(), after.settings(), output);
     var runs = upg.expect(0, List.of("runs"));
     assertTrue(runs.lines().allMatch(line -> line.matches("\\S+ +(succeeded|aborted) .*")), runs);
@@ -68,7 +73,20 @@ record WayBack(PracticeCluster cluster, Path playbook, Path folder, Upg upg) {
     new ObjectMapper().writeValue(parameters.toFile(), UpgOverSsh.parameters(playbook, cluster));
     return List.of(playbook.toString(), "-i", cluster.inventory().toString(), "--ssh-config",
         cluster.sshConfig().toString(),
-        "--set-file", parameters.toString());
+        "--set-file", parameters.toString(), "--set", "files=" + Files.writeString(folder.resolve("note"), "new") + "=note",
+        "--set", "before_each_local=touch " + folder.resolve("drained"), "--set", "after_each_local=rm -f " + folder.resolve("drained"));
+  }
+
+  private List<File> notes() {
+    return cluster.homes().values().stream().flatMap(host -> notes(host.toFile(), 3)).toList();
+  }
+
+  /** Unlike {@code Files.walk}, this tolerates the servers' files that vanish. */
+  private static Stream<File> notes(File file, int depth) {
+    var children = depth > 0 ? file.listFiles() : null;
+    return children == null
+        ? Stream.of(file).filter(one -> one.getName().equals("note"))
+        : Stream.of(children).flatMap(child -> notes(child, depth - 1));
   }
 
   /** Those that can have the fault, in the order in which the plan stops them. */

@@ -125,6 +125,7 @@ class CassandraJobsTest {
     var steps = playbook.substring(playbook.indexOf("  step \"prepare\""), playbook.lastIndexOf("\n  }\n") + 1);
     return MACHINE.said(home, """
         let ring = servers
+        let hooks = service.Hooks()
         let release = service.Release(version("5.0.2"), command: "echo $VERSION > installed")
         let rollout = service.Rollout(release, limit: 10s)
         let before = cassandra.settings(host)

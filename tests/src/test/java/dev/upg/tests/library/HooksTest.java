@@ -18,7 +18,7 @@ class HooksTest extends ToyJobs {
     write("leader", "a");
     var log = " >> " + folder.resolve("events");
     assertEnds(upgrade(INSTALL, on("a", DRAIN, ENABLE, "before_each=echo $VERSION" + log, "after_each=echo up" + log)), 0,
-        "restored a with `echo up");
+        "▸ a  before_each_local", "restored  a with `echo up");
     assertEquals("drain-a 2.0 hand-over stop-a start-a up enable-a", events());
   }
 

@@ -15,7 +15,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -377,9 +376,7 @@ class KafkaChangesTest {
     var loop = Golden.read(Programs.ROOT.resolve("playbooks/kafka/upgrade.upg"))
         .replaceAll("(?s).*\\n(    step \"prepare\".*?)\\n  }\\n.*", "$1")
         .replace("(install_title(rollout.release))", "\"update\"");
-    var steps = Stream.of(loop.split("(?m)(?=^    (step|if) )", -1))
-        .filter(one -> !one.startsWith("    step \"" + step))
-        .toList();
+    var steps = loop.lines().filter(one -> one.contains("step \"") && !one.contains("step \"" + step)).toList();
     assertEquals(6, steps.size(), loop);
     kafka.tool("configs", "case $* in *--entity-name*) sed '/broker 5/q' ;; *) cat ;; esac < configs.out");
     try (var port = start("", "libs/kafka_2.13-$(cat installed).jar")) {
@@ -389,7 +386,7 @@ class KafkaChangesTest {
           let node = n4; let elects = true; let before = cluster.settings()
           let release = service.Release(version("4.1.1"), command: "echo $VERSION > installed")
           let rollout = service.Rollout(release)
-          """ + String.join("", steps) + "\nsay \"done\""));
+          """ + String.join("\n", steps) + "\nsay \"done\""));
     }
     assertEquals(starts, StandInServer.starts(home));
   }

@@ -1,8 +1,10 @@
 package dev.upg.tests.library;
 
+import dev.upg.clusters.script.ScriptFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /** The toy servers with jobs that take hooks, files and a command, as the ready-made ones do. */
@@ -14,6 +16,12 @@ abstract class ToyJobs extends ToyServers {
     writeJob("upgrade", "## @rollback rollback.upg", "Upgrade", "changes", "Changes");
     writeJob("rollback", "", "Rollback", "undo", "Undo");
     writeJob("restart", "## @rollback restart.upg for files, undo_command", "Restart", "undo", "RestartUndo");
+  }
+
+  /** The nodes share the user's home directory. */
+  @AfterEach
+  void removeCopies() throws IOException {
+    ScriptFiles.run("sh", "-c", "for run in \"$0\"/.upg/runs/2*; do rm -f ~/.upg/files/*\"${run##*/}\"*; done", folder.toString());
   }
 
   private void writeJob(String job, String mark, String target, String parameter, String record) throws IOException {
