@@ -29,7 +29,7 @@ final class ReadyMadeTest extends CommandsInFolder {
       for (var file : files.filter(path -> path.toString().endsWith(".upg")).toList()) {
         var name = PLAYBOOKS.relativize(file).toString().replace(".upg", "");
         var text = Files.readString(file);
-        boolean isExample = name.startsWith("fleet/");
+        boolean isExample = name.startsWith("fleet/") || name.startsWith("recipes/");
         boolean isInternal = text.substring(0, text.indexOf("playbook \"")).contains("## " + Docs.INTERNAL);
         assertEquals(!isExample && !isInternal, listing.lines().anyMatch(line -> line.startsWith(name + " ")), name);
         var printed = run("playbooks", name).out();

@@ -45,12 +45,13 @@ final class RehearsalsTest {
       ){1,2}the operator starts \\1
       `upg abort` succeeds""");
 
+  /** The recipes have no practice cluster. */
   @Test
   void everyPlaybookIsListed() throws IOException {
     try (var files = Files.walk(Programs.ROOT.resolve("playbooks"))) {
       assertEquals(
           files.map(file -> Programs.ROOT.relativize(file).toString()).filter(name -> name.matches(".*[^/]\\.upg"))
-              .sorted().toList(),
+              .filter(name -> !name.startsWith("playbooks/recipes/")).sorted().toList(),
           Rehearsal.all().stream().map(Rehearsal::playbook).filter(name -> name.startsWith("playbooks/")).distinct()
               .sorted().toList());
     }

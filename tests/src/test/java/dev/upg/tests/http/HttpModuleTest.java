@@ -3,8 +3,10 @@ package dev.upg.tests.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsServer;
+import dev.upg.cli.Session;
 import dev.upg.inventory.InventoryReader;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Diagnostics;
@@ -29,6 +31,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -58,7 +62,9 @@ class HttpModuleTest {
   @TempDir
   private Path folder;
   private HttpServer server;
+  private Library library = Library.standard();
   private final List<String> asked = new ArrayList<>();
+  private final List<Headers> headers = new ArrayList<>();
 
   @BeforeEach
   void serve() throws IOException {
@@ -72,6 +78,7 @@ class HttpModuleTest {
         asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
             + exchange.getRequestHeaders().getFirst("Authorization") + " "
             + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+        headers.add(exchange.getRequestHeaders());
         var path = exchange.getRequestURI().getPath();
         int status = path.matches("/\\d+") ? Integer.parseInt(path.substring(1)) : 200;
         var body = (path.equals("/page") ? "<html> a page </html>" : "{\"code\":301,\"msg\":\"no\"}").getBytes(
@@ -91,7 +98,7 @@ class HttpModuleTest {
   private List<String> run(String statements, int port, String way) throws IOException {
     var hosts = Files.writeString(folder.resolve("hosts.ini"), "[web]\nhere ansible_connection=local\n");
     var diagnostics = new Diagnostics();
-    var program = new Compiler(Library.standard()).compile(new SourceFile("http.upg", PLAYBOOK.formatted(statements)),
+    var program = new Compiler(library).compile(new SourceFile("http.upg", PLAYBOOK.formatted(statements)),
         hosts).program().orElseThrow();
     var bound = Binder.bind(program, InventoryReader.read(hosts, diagnostics),
         Map.of("port", String.valueOf(port), "way", way, "password", "open sesame"), List.of(), diagnostics)
@@ -190,6 +197,68 @@ class HttpModuleTest {
     // The login is the example in RFC 7617.
     assertEquals(List.of("PUT /page Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ== {\"a\":1}", "DELETE /404 upg ", "GET /503 upg ",
         "PATCH /412 upg "), asked);
+  }
+
+  @Test
+  void headersReplaceTheDefaults() throws IOException {
+    assertEquals(List.of(), run("""
+        let api = server.with(headers: { "X-Token": password + "\\n", "content-type": "text/plain", host: "a.example", accept: "", authorization: "own" })
+        api.send("PUT", "/")
+        api.send("PUT", "/", authorization: password)
+        """, port(), "direct"));
+    assertEquals(Map.of("X-token", List.of("open sesame"), "Content-type", List.of("text/plain"), "Host",
+        List.of("a.example"), "Authorization", List.of("own"), "Connection", List.of("close"), "Content-length",
+        List.of("0")), Map.copyOf(headers.getFirst()));
+    assertEquals(List.of("open sesame"), headers.getLast().get("Authorization"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      "X-Token:": "a"          | has an invalid name
+      "content-Length": "1"    | is reserved
+      a: "${password}\\nb: c"  | contains a line break or a control character
+      a: "1", A: "2"           | is set twice
+      """)
+  void anInvalidHeaderIsRejected(String entries, String reason) throws IOException {
+    var failure = run("server.with(headers: { " + entries + " }).send(\"PUT\", \"/\")", port(), "direct").getFirst();
+    assertTrue(failure.endsWith(reason), failure);
+    assertEquals(List.of(), asked);
+  }
+
+  @Test
+  void everyBodyMayBeASecret() throws IOException {
+    run("""
+        let body = "key=${http.encode(password)}"
+        let replies = [server.ask("/", body), server.reply("/", body), server.tell("/", body), server.tell_once("/", body)]
+        let responses = [server.query("/", "POST", body), server.send("POST", "/", body), server.send_once("POST", "/", body)]
+        """, port(), "direct");
+    assertEquals(Collections.nCopies(7, "POST / upg key=open%20sesame"), asked);
+  }
+
+  @Test
+  void theDeclarationsOfStoredRunsStillWork() throws IOException {
+    var texts = new HashMap<>(library.files());
+    texts.keySet().removeIf(name -> !name.endsWith(".upg"));
+    texts.replaceAll((name, text) -> text.replaceFirst("  headers: .*\n", "").replace("string_or_secret", "string"));
+    library = Library.of(texts);
+    assertEquals(List.of("failed: `json.write` can't take a secret in this run's version of the library"), run("""
+        server.send("PUT", "/", json.write([1]), authorization: password)
+        say json.write([password]).upper()
+        """, port(), "direct"));
+    assertEquals(List.of("PUT / open sesame [1]"), asked);
+  }
+
+  @Test
+  void aResumeReportsThatACompletedRequestHadOtherHeaders() throws IOException {
+    var playbook = PLAYBOOK.formatted("server.with(headers: { tenant: tenant }).send(\"PUT\", \"/\")\nremote web[0] \"false\"");
+    Files.writeString(folder.resolve("hosts.ini"), "[web]\nhere ansible_connection=local\n");
+    Files.writeString(folder.resolve("values.yml"), "password: sesame\nport: " + port());
+    Files.writeString(folder.resolve("a.upg"), playbook.replace("param port", "param tenant: string = \"a\"\nparam port"));
+    var failed = new Session(folder).run("run", "a.upg", "-i", "hosts.ini", "--set-file", "values.yml");
+    assertEquals(3, failed.code(), failed.seen());
+    var resumed = new Session(folder).run("resume", "--accept-changes", "--set", "tenant=b").seen();
+    assertTrue(resumed.contains("with other input or environment"), resumed);
+    assertEquals(1, asked.size());
   }
 
   @Test
