@@ -72,6 +72,7 @@ final class Probes {
     if (at.functions().effect(condition, at.module()) == Effect.PURE) {
       reads(condition, at, reads);
     }
+    reads.removeIf(let -> isSavedForLeave(let, condition, at));
     // A loop comes back to the condition after the changes that follow it.
     Predicate<Statement.Let> isStale = let -> changesBetween(at.body(), let.span().end(), at.around().stream()
         .filter(outer -> outer instanceof Foreach && !outer.span().contains(let.span())).findFirst()
@@ -82,6 +83,12 @@ final class Probes {
           "`" + read.name().text() + "` was read before a change", "Run the probe again, right before the condition.")
           .related(read.value().span(), "read here");
     }
+  }
+
+  /** A {@code leave} restores what was there before, so it needs the old answer. */
+  private static boolean isSavedForLeave(Statement.Let let, Expression condition, Place at) {
+    return at.module().unit().declarations().stream().anyMatch(declared -> declared instanceof Declaration.Scope scope
+        && scope.leave().span().contains(condition.span()) && !scope.leave().span().contains(let.span()));
   }
 
   /** Finds the results of probes that a value is computed from. */
