@@ -120,7 +120,11 @@ final class FileModuleTest extends ServersInFolders {
   @Test
   void aHardLinkOnALaterNodeFailsThePlanUnlessItIsWrittenInPlace() throws IOException {
     Files.createLink(folder.resolve("b/other"), folder.resolve("b/conf"));
-    var plan = upg("plan", "remote node \"systemctl stop upg-test-db\"\nfile.write(node, conf, content)");
+    var plan = upg("plan", """
+        file.fetch(node, conf, "saved")
+        remote node "systemctl stop upg-test-db"
+        file.write(node, conf, content)
+        """);
     assertTrue(plan.code() != Exit.FINE && plan.seen().contains("on b: its other hard links"), plan.seen());
     assertNoTrace(upg("run", "file.write(node, conf, content, in_place: true)"));
     assertEquals(NEW, read("b/other"));
@@ -164,6 +168,30 @@ final class FileModuleTest extends ServersInFolders {
     write("a/conf", "repaired");
     assertEnds(run("resume"), Exit.STOPPED);
     assertEquals(List.of("repaired", "start start"), List.of(read("a/conf"), log("a")));
+  }
+
+  @Test
+  void aCorrectedTextIsWrittenByTheAdvisedCommand() throws IOException {
+    assertEnds(upg("run", "let changed = file.write(node, conf, content)\n" + RESTART), Exit.STOPPED);
+    write("a.upg", read("a.upg").replace("port = 2", "port = 3"));
+    Files.delete(folder.resolve("a/broken-2"));
+    assertEnds(run("resume", "--accept-changes"), Exit.STOPPED, "upg resume --edited rerun");
+    assertEnds(run("resume", "--edited", "rerun"), Exit.FINE);
+    assertEquals(List.of(NEW.replace('2', '3'), "start start"), List.of(read("a/conf"), log("a")));
+  }
+
+  @Test
+  void aRunCanBeRecordedAsATestThatSavesNoFile() throws IOException {
+    assertEnds(upg("run", "file.fetch(node, conf, \"saved\")\nfile.write(node, conf, content)"), Exit.FINE);
+    Files.delete(folder.resolve("saved"));
+    assertEnds(run("test", "a.case", "--from-run", journal().getParent().getFileName().toString()), Exit.FINE);
+    assertEnds(run("test", "a.case"), Exit.FINE);
+    assertFalse(Files.exists(folder.resolve("saved")) || read("a.case").contains("sesame"));
+  }
+
+  @Test
+  void aWriteIsNoHealthCheck() throws IOException {
+    assertEnds(upg("lint", "remote node \"systemctl restart db\"\nfile.write(node, conf, content)"), 1, "UPG7101");
   }
 
   @Test

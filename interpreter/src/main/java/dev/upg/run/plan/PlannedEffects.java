@@ -10,6 +10,7 @@ import dev.upg.run.effect.CommandEffect;
 import dev.upg.run.effect.Effect;
 import dev.upg.run.effect.Effects;
 import dev.upg.run.effect.LiveEffects;
+import dev.upg.run.effect.NativeEffect;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Site;
 import java.util.List;
@@ -57,7 +58,10 @@ record PlannedEffects(RunServices run, Foresight foresight) implements Effects {
     }
     boolean onlyStops = meaning.transition() == Transition.STOPS
         && (LibrarySource.contains(at) || effect.programs().size() == 1);
-    if (!onlyStops) {
+    if (effect instanceof NativeEffect && meaning.onlyPrepares()) {
+      // Such as a fetch, which writes only here.
+      foresight.alters(Value.NodeRef.THIS_MACHINE, Optional.of(Value.NodeRef.THIS_MACHINE), name);
+    } else if (!onlyStops) {
       foresight.alters(node, site.node(), name);
     }
     foresight.changed(name);

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -379,6 +380,17 @@ final class RecipesTest {
     write("p.upg", instead(1,
         "foreach node in store { with backend.drained(node.name) { remote node \"systemctl restart store\" } }"));
     upg(1, "UPG7101", "lint", "p.upg");
+  }
+
+  @Test
+  void configurationFile() throws IOException {
+    write("p.upg", IntStream.iterate(0, index -> index + 1).mapToObj(index -> block("upg", index))
+        .filter(recipe -> recipe.contains("file.write")).findFirst().orElseThrow());
+    upg(0, "", "lint", "p.upg");
+    for (int run = 0; run < 2; run++) {
+      upg(0, "", "run", "p.upg", "-i", "hosts.ini", "--set", "password=sesame");
+    }
+    assertEquals("a\nb\nname = b\npassword = sesame\n", read("restarts") + read("b/store.conf"));
   }
 
   @Test
