@@ -7,15 +7,17 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.type.Effect;
+import dev.upg.language.type.Signature;
 import dev.upg.language.type.Type;
-
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+
 
 /** A playbook that checks, with what the checker found out about it. Nothing else can be run. */
 public final class CheckedProgram {
@@ -110,6 +112,16 @@ public final class CheckedProgram {
       variables.put(name, record.apply(type.name(), fields));
     });
     return variables;
+  }
+
+  /** The parameters in those sets that a scope with the mark {@code @current} can take. */
+  public List<String> currentParameters() {
+    var types = module().reachableFunctions()
+        .flatMap(scope -> scope.marks().get(Mark.Kind.CURRENT).stream()
+            .flatMap(mark -> scope.signature().parameters().stream().filter(one -> mark.words().contains(one.name()))))
+        .map(Signature.Parameter::type).toList();
+    return sets.values().stream().filter(types::contains).flatMap(set -> set.fields().stream())
+        .map(Signature.Parameter::name).toList();
   }
 
   /** Whether a set takes this parameter's value. */

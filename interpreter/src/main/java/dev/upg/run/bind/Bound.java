@@ -123,6 +123,14 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
     return new Bound(program, parameters, groups, addresses, limit, sudo, Optional.of(run));
   }
 
+  /** With what its rollback was given for the parameters of its {@code @current} scopes. */
+  public Bound correctedBy(Bound rollback) {
+    var corrected = new HashMap<>(parameters);
+    program.currentParameters().stream().filter(rollback.program.currentParameters()::contains)
+        .filter(rollback.parameters::containsKey).forEach(name -> corrected.put(name, rollback.parameters.get(name)));
+    return new Bound(program, corrected, groups, addresses, limit, sudo, undone);
+  }
+
   /** The secrets among its parameters and the variables of its nodes. */
   public Set<String> secrets() {
     var variables = nodes().flatMap(node -> node.variables().values().stream());

@@ -74,6 +74,14 @@ class HooksTest extends ToyJobs {
 
   @Test
   @Thorough
+  void aRollbackCorrectsTheWaitingHookToo() throws IOException {
+    assertEnds(upgrade(INSTALL, on("a", "after_each_local=false")), FAILED);
+    assertEnds(session.run("rollback", "--yes", "--set", ENABLE), 0);
+    assertEquals("stop-a start-a stop-a start-a enable-a enable-a", events());
+  }
+
+  @Test
+  @Thorough
   void aMistypedHookIsFoundBeforeAnyRuns() throws IOException {
     assertEnds(upgrade(INSTALL, on("a", DRAIN, "after_each_local=./lb enable", "after_each=echo 'up")), FAILED,
         "`after_each_local` runs ./lb, which is missing", "`after_each` is not a valid shell command");
