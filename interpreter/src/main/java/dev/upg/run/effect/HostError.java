@@ -19,6 +19,8 @@ public record HostError(Code code, String title) {
           e.isRejected()
               ? "sudo rejected the password on `" + node + "`"
               : "Can't use the sudo password for `" + node + "`");
+      case HostFailure.OutsidePractice e ->
+        new HostError(Code.NO_SHELL, "A command on this machine needs `--practice-local DIR`");
       case HostFailure.CannotRun e -> new HostError(Code.NO_SHELL, "`" + node + "` can't run this command");
       case HostFailure.ConnectionLost e ->
         new HostError(Code.CONNECTION_LOST, "The connection to `" + node + "` was lost");

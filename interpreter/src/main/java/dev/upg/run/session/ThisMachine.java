@@ -53,9 +53,7 @@ public final class ThisMachine implements Host {
 
   private Host permitted() throws HostFailure {
     if (directory.isEmpty()) {
-      throw new HostFailure.CannotRun(Hosts.THIS_MACHINE.host(),
-          "A practice run doesn't use `this_machine()`, which can reach real systems",
-          "Skip this step with a parameter. To really run it, with your credentials, add `--practice-local DIR`.");
+      throw new HostFailure.OutsidePractice(Hosts.THIS_MACHINE.host());
     }
     return local;
   }

@@ -248,6 +248,14 @@ public abstract sealed class HostFailure extends Exception {
     }
   }
 
+  /** A run on a practice cluster has sent a request to {@code this_machine()}. */
+  public static final class OutsidePractice extends CannotRun {
+    public OutsidePractice(String host) {
+      super(host, "A practice run doesn't use `this_machine()`, which can reach real systems",
+          "Skip this step with a parameter. To really run it, with your credentials, add `--practice-local DIR`.");
+    }
+  }
+
   /** The job didn't start and never will. */
   public static final class NoJobDirectory extends CannotRun {
     public NoJobDirectory(String host, String why) {

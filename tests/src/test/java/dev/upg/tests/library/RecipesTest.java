@@ -75,8 +75,6 @@ final class RecipesTest {
         m prometheus_port=PORT alertmanager_port=PORT
         [balancer]
         lb socket=DIR/admin.sock
-        [control]
-        localhost
         [all:vars]
         ansible_connection=local
         """);
@@ -413,7 +411,7 @@ final class RecipesTest {
     write("roles/install/tasks/main.yml",
         "- shell: cd {{ home }} && test ! -e full && echo {{ store_version }} >> installed\n");
     var full = write("b/full", "");
-    upg(3, "failed=1", "run", "p.upg", "-i", "hosts.ini", "--set", "version=2.10", "--set", "project=" + folder);
+    upg(3, "failed=1", "run", "p.upg", "-i", "hosts.ini", "--set", "version=2.10");
     assertEquals("a\n", read("restarts"));
     Files.delete(full);
     upg(0, "", "resume");
