@@ -102,6 +102,7 @@ final class ThisMachineTest extends CommandsInFolder {
       "foreach node in kv { foreach via in [this_machine()] { remote via \"sh kv restart ${node.name}\" } }",
       "foreach pair in kv.map(node -> [this_machine(), node]) { remote pair[0] \"sh kv restart ${pair[1].name}\" }",
       "foreach node in [this_machine()] + kv { remote this_machine() \"sh kv restart ${node.name}\" }",
+      "foreach node in kv { with drained(via, node) foreach via in [this_machine()] { restart(node) } }",
       "foreach node in kv { with stopped(node) { fail \"no\" } }", "restart(kv[1])"})
   void itsCommandsCountForTheServer(String statements) throws IOException {
     playbook(statements);
@@ -208,9 +209,9 @@ final class ThisMachineTest extends CommandsInFolder {
         }
         """;
     write("p.upg", text.replace("WAIT", "wait until healthy(node) 2 times every 5s timeout 5m"));
-    assertEnds(upg("lint p.upg"), 0);
+    assertFalse(upg("lint p.upg").seen().contains("UPG"));
     write("p.upg", text.replace("WAIT", ""));
-    assertEnds(upg("lint p.upg"), 1, "UPG7101");
+    assertEnds(upg("lint p.upg"), 0, "UPG7109");
   }
 
   @Test

@@ -39,7 +39,7 @@ final class WithAnsibleTest {
     var context = new PracticeFolders.Context(folder, name -> Optional.ofNullable(System.getenv(name)), line -> {});
     cluster = UpgOverSsh.start(PracticeClusters.in(Programs.ROOT.resolve("playbooks/etcd/practice"), context)
         .plan(new PracticeOptions(Clock.system(), List.of(), PracticeShape.USUAL)));
-    Files.copy(cluster.inventory(), folder.resolve("hosts.yml"));
+    Files.copy(cluster.inventory(), folder.resolve("hosts.ini"));
     write("ansible.cfg", """
         [defaults]
         gathering = explicit
