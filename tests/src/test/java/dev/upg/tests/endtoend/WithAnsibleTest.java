@@ -126,8 +126,8 @@ final class WithAnsibleTest {
           notify: restart etcd
         """);
     write("group_vars/etcd.yml", "edition: 1\n");
-    shell(0, play, "changed: [etcd-2 -> localhost]");
-    assertFalse(shell(0, play).contains("HANDLER"));
+    shell(0, play, "changed: [etcd-1 -> localhost]");
+    assertFalse(shell(0, play).contains("localhost"));
     assertEquals(1, shell(0, "upg runs", "succeeded", "3/3").lines().count());
 
     write("group_vars/etcd.yml", "edition: 2\n");
