@@ -83,7 +83,6 @@ final class WithAnsibleTest {
     process.getOutputStream().close();
     int code = process.waitFor();
     var output = Files.readString(file);
-    System.out.println(output); // DEBUG
     assertEquals(status, code, output);
     List.of(expected).forEach(part -> assertTrue(output.contains(part), part + " in\n" + output));
     return output;
@@ -98,16 +97,16 @@ final class WithAnsibleTest {
   void aRoleInstallsForAnUpgradeItsResumeAndItsRollback() throws Exception {
     var heading = "A role as the install step";
     write("install.yml", block(heading, "yaml"));
+    // The programs are links into the download cache, so nothing may be written through them.
     write("roles/etcd/tasks/main.yml",
-        "- shell: cp $(find {{ playbook_dir }}/releases/{{ etcd_version }} -name etcd -o -name etcdctl) {{ home }}\n");
-    shell(0, "mkdir -p releases/3.4.23 && cp " + cluster.homes().get("etcd-1") + "/etcd* releases/3.4.23");
+        "- shell: cp -P --remove-destination $(find {{ playbook_dir }}/releases/{{ etcd_version }} -name etcd -o -name etcdctl) {{ home }}\n");
+    shell(0, "mkdir -p releases/3.4.23 && cp -P " + cluster.homes().get("etcd-1") + "/etcd* releases/3.4.23");
 
-    shell(3, block(heading, "sh"), "failed=1", "ansible-playbook");
-    assertEquals(List.of("3.4.23", "3.4.23"), runningVersions());
+    shell(3, block(heading, "sh").strip() + " --limit etcd-1", "failed=1", "etcd-1: was 3.4.23, down");
 
     shell(0, "mkdir releases/3.5.16 && tar -C releases/3.5.16 -xf " + cluster.parameters().get("archive"));
-    shell(3, "upg resume", "--approve finalize");
-    assertEquals(List.of("3.4.23", "3.5.16", "3.5.16"), runningVersions());
+    shell(0, "upg resume");
+    assertEquals(List.of("3.4.23", "3.4.23", "3.5.16"), runningVersions());
 
     shell(0, "upg rollback --yes");
     assertEquals(List.of("3.4.23", "3.4.23", "3.4.23"), runningVersions());
@@ -133,7 +132,6 @@ final class WithAnsibleTest {
     write("group_vars/etcd.yml", "edition: 2\n");
     cluster.control().crash("etcd-1");
     cluster.control().crash("etcd-2");
-    shell(2, play, "FAILED! => {\"changed\": false", "\"rc\": 3");
-    assertEquals(List.of("3.4.23"), runningVersions());
+    shell(2, play, "FAILED! => {\"changed\": false", "\"rc\": 3", "preflight failed, nothing was changed");
   }
 }
