@@ -77,7 +77,8 @@ public record CaseFile(Path path, List<Line> settings, List<Exchange> exchanges)
       }
       inExchange = line.word.equals("on") || line.word.equals("always");
       if (inExchange) {
-        var head = split(number, line.value("(" + Value.NodeRef.THIS_MACHINE + ":?|\\S+)(: .*)?", "`NODE: REQUEST`"), ":( +|$)");
+        var head = split(number, line.value("(" + Value.NodeRef.THIS_MACHINE + ":?|\\S+)(: .*)?", "`NODE: REQUEST`"),
+            ":( +|$)");
         exchanges.add(new Exchange(number, head.word, head.rest, line.word.equals("always"), new ArrayList<>()));
       } else {
         settings.add(new Line(number, line.word, line.rest.strip()));

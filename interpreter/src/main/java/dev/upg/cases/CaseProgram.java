@@ -59,7 +59,8 @@ public final class CaseProgram {
         .orElseThrow(() -> invalid(diagnostics.sorted().stream().map(CaseProgram::withHelpForCase).toList()));
     var addresses = new TreeMap<>(bound.addresses());
     for (var exchange : file.exchanges()) {
-      if (!List.of("*", Value.NodeRef.THIS_MACHINE).contains(exchange.node()) && !addresses.containsKey(exchange.node())) {
+      if (!List.of("*", Value.NodeRef.THIS_MACHINE).contains(exchange.node())
+          && !addresses.containsKey(exchange.node())) {
         throw new InvalidCase("line " + exchange.number() + ": the playbook has no node `" + exchange.node() + "`; "
             + Spelling.label(exchange.node(), addresses.keySet(), "use a name from the inventory, or `*`"));
       }

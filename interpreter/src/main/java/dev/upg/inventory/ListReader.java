@@ -58,7 +58,8 @@ record ListReader(YamlText text, YamlValues values, Draft draft) {
 
   private DraftNode node(String name, Span at) {
     if (name.equals(Value.NodeRef.THIS_MACHINE)) {
-      text.report(at, "A host can't be called `" + name + "`", "this is the name of `this_machine()`", "Rename the host.");
+      text.report(at, "A host can't be called `" + name + "`", "this is the name of `this_machine()`",
+          "Rename the host.");
     }
     return draft.node(name, at);
   }

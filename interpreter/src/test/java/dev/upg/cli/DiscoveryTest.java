@@ -83,7 +83,8 @@ class DiscoveryTest extends CommandsInFolder {
 
   @Test
   void commandsRunAsTheUserThatWasFoundAlsoInAResume() throws IOException {
-    write("a.upg", PLAYBOOK.replace("DIR", folder.toString()).replace("other: \"x\"", "become: text.find(\"become=(.*)\")"));
+    write("a.upg",
+        PLAYBOOK.replace("DIR", folder.toString()).replace("other: \"x\"", "become: text.find(\"become=(.*)\")"));
     write("kv-2", "home=/opt\nbecome=no-such-user\n");
     assertSays(run("plan", "a.upg", "-i", "hosts.ini").out(), "become=no-such-user");
     assertEquals(Exit.STOPPED, run("run", "a.upg", "-i", "hosts.ini").code());

@@ -40,11 +40,12 @@ final class FileModuleTest extends ServersInFolders {
 
   /** The password isn't a secret of the run, and isn't in the source, which a run keeps. */
   private Session.Result upg(String command, String turn, String... options) throws IOException {
-    write("a.upg", HEAD.replace("file", "name").replace("inventory", "use file\nparam token: secret? = none\ninventory") + """
-        foreach node in db {
-          let conf = "${node.home}/conf"
-          let content = "port = 2\\npassword = ses" + "ame-new\\n"
-        """ + turn.replace("DIR", folder.toString()) + "\n}\n");
+    write("a.upg",
+        HEAD.replace("file", "name").replace("inventory", "use file\nparam token: secret? = none\ninventory") + """
+            foreach node in db {
+              let conf = "${node.home}/conf"
+              let content = "port = 2\\npassword = ses" + "ame-new\\n"
+            """ + turn.replace("DIR", folder.toString()) + "\n}\n");
     return run(
         Stream.concat(Stream.of(command, "a.upg", "-i", "hosts.ini"), Stream.of(options)).toArray(String[]::new));
   }
@@ -150,12 +151,14 @@ final class FileModuleTest extends ServersInFolders {
 
   @Test
   void whatAnEarlierCommandMayRepairIsAWarning() throws IOException {
-    assertEnds(upg("plan", "remote node \"mkdir ${conf}.d\"\nstep \"x\" { file.write(node, \"${conf}.d/x\", content) }"),
+    assertEnds(
+        upg("plan", "remote node \"mkdir ${conf}.d\"\nstep \"x\" { file.write(node, \"${conf}.d/x\", content) }"),
         Exit.FINE, "as of now, ", "conf.d doesn't exist", "+port = 2");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"%s", "try { remote node on resume rerun \"true\"\n%s } rescue _ { remote node \"true\"; fail \"back\" }"})
+  @ValueSource(strings = {"%s",
+      "try { remote node on resume rerun \"true\"\n%s } rescue _ { remote node \"true\"; fail \"back\" }"})
   void theResultOutlastsALaterFailure(String shape) throws IOException {
     assertEnds(upg("run", shape.formatted("let changed = file.write(node, conf, content)\n" + RESTART)), Exit.STOPPED);
     assertEnds(run("resume"), Exit.STOPPED);

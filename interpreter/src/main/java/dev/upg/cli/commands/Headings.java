@@ -32,7 +32,8 @@ final class Headings {
       section("Output", "--out", "--verbose", "--format", "--color", "--notify", "--detach", "--help"),
       section("SSH, sudo and Ansible", "--ssh-config", "--transport", "--ask-become-pass", "--vault-password-file",
           "--vault-id", "--no-ansible-config"),
-      section("Practice clusters", "--practice", "--fault", "--practice-from", "--practice-to", "--practice-local", "--practice-tools",
+      section("Practice clusters", "--practice", "--fault", "--practice-from", "--practice-to", "--practice-local",
+          "--practice-tools",
           "--practice-nodes", "--speed"),
       section("Shared stores and fleets", "--store", "--cluster", "--rollout", "--max-failed"));
 

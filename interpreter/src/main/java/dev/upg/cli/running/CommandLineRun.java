@@ -168,7 +168,8 @@ public final class CommandLineRun {
           "`" + String.join("` or `", Docs.rollbackParameters(bound.program().unit().doc())) + "`");
       return recorded;
     }
-    if (continuation.filter(run -> run.record().rollbackNeeds().isEmpty()).filter(run -> source.text().equals(run.sources().texts().get(source.name()))).isPresent()) {
+    if (continuation.filter(run -> run.record().rollbackNeeds().isEmpty())
+        .filter(run -> source.text().equals(run.sources().texts().get(source.name()))).isPresent()) {
       return recorded;
     }
     var named = Docs.rollback(bound.program().unit().doc())
@@ -201,7 +202,8 @@ public final class CommandLineRun {
     var request = new RunRequest(bound, environment.directory(), options.playbook(), options.inventories(),
         facts, target.practice(), environment.variable().apply(LockNode.FOLDER),
         isOnlyHarmful() ? List.of() : options.policy().takeOver(), continuation, planned, keeper, undone);
-    var session = new RunSession(request, Natives.all(), () -> preparation.connector(target, request.workingDirectory().path()), parts::journal, clock,
+    var session = new RunSession(request, Natives.all(),
+        () -> preparation.connector(target, request.workingDirectory().path()), parts::journal, clock,
         new TerminalFrontEnd(display.environment, options, display, clock, bound, target, signals, run -> {
           folder = Optional.of(run);
           if (!onlyRestores()) {

@@ -99,7 +99,8 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
           ? List.<RunStore>of()
           : List.of(store, new FolderStore(environment.directory()));
       var run = new Planning(
-          new Program(bound, Natives.all()).after(new EarlierNotes(bound, stores, Optional.empty(), undone.map(RunRecord::folder))),
+          new Program(bound, Natives.all())
+              .after(new EarlierNotes(bound, stores, Optional.empty(), undone.map(RunRecord::folder))),
           connector, preparation.clock(), event -> {
             if (event instanceof RunEvent.CommandStarted probe) {
               environment.activity().show("Planning: probe " + probes.incrementAndGet() + ", on " + probe.node());

@@ -23,7 +23,8 @@ record RollbackOutline(RollbackRequest request, List<Step> steps, List<ClusterSt
   private static final int TITLE = 13;
 
   String text(Bound rollback) {
-    var lines = new ArrayList<>(List.of(rollback.program().title() + ", planned from the record (`-v` plans each step)"));
+    var lines = new ArrayList<>(
+        List.of(rollback.program().title() + ", planned from the record (`-v` plans each step)"));
     var byProof = down.stream().collect(Collectors.partitioningBy(
         node -> node.detail().equals(Optional.of(ClusterStatus.Detail.DOWN)),
         Collectors.mapping(ClusterStatus.Node::name, Collectors.toList())));
@@ -43,7 +44,8 @@ record RollbackOutline(RollbackRequest request, List<Step> steps, List<ClusterSt
   private static void addChanges(WayBack way, Bound rollback, List<String> lines) {
     var changes = way.nodes().values().stream().flatMap(parameters -> WayBack.changes(parameters).stream()).toList();
     if (changes.contains("files")) {
-      addRow(isSet(WayBack.RESTORE_FILES, rollback) ? "restores" : "not undone", List.of("what `files` has replaced"), lines);
+      addRow(isSet(WayBack.RESTORE_FILES, rollback) ? "restores" : "not undone", List.of("what `files` has replaced"),
+          lines);
     }
     if (isSet("undo_command", rollback)) {
       addRow("runs", List.of("`undo_command`"), lines);

@@ -18,7 +18,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-
 /** A playbook that checks, with what the checker found out about it. Nothing else can be run. */
 public final class CheckedProgram {
   private final CheckedModule module;

@@ -290,8 +290,10 @@ final class ExpressionChecker {
             "this maps `" + k + "` to `" + v + "`").related(map.entries().getFirst().span(),
                 "this maps `" + key + "` to `" + value + "`");
         return context.refuse(
-            keys.isEmpty() ? error : error.help("To mix types, use a `record`"
-                + (Types.isSecret(value) || Types.isSecret(v) ? "." : ", or wrap each value in `json.of(…)`.")));
+            keys.isEmpty()
+                ? error
+                : error.help("To mix types, use a `record`"
+                    + (Types.isSecret(value) || Types.isSecret(v) ? "." : ", or wrap each value in `json.of(…)`.")));
       }
       key = keys.get();
       value = values.get();

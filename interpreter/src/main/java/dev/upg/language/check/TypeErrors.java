@@ -132,7 +132,8 @@ final class TypeErrors {
     if (quoted.filter(text -> isLiteral(text, wanted)).isPresent()) {
       return error.help("Remove the quotes: `" + quoted.get() + "`.");
     }
-    if ((wanted == Simple.STRING || wanted == Simple.STRING_OR_SECRET || wanted.equals(new Type.OptionalOf(Simple.STRING)))
+    if ((wanted == Simple.STRING || wanted == Simple.STRING_OR_SECRET
+        || wanted.equals(new Type.OptionalOf(Simple.STRING)))
         && notShown(expression, actual).isEmpty()) {
       return error.help("Use string interpolation: `\"${" + span.text().lines().findFirst().orElse("…") + "}\"`.");
     }

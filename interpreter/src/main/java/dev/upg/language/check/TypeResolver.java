@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 final class TypeResolver {
   private static final Map<String, Type> SIMPLE = simpleTypes();
   /** Newer than some playbooks, so a file's own type of that name wins. */
-  private static final Map<String, Type> UNRESERVED = Map.of(Simple.STRING_OR_SECRET.toString(), Simple.STRING_OR_SECRET);
+  private static final Map<String, Type> UNRESERVED = Map.of(Simple.STRING_OR_SECRET.toString(),
+      Simple.STRING_OR_SECRET);
 
   /** What other languages call them. */
   private static final Map<String, String> FOREIGN = Map.ofEntries(Map.entry("str", "string"),

@@ -90,7 +90,8 @@ public record FileChange(Kind kind, String source, String target) {
   private static Stream<FileChange> ofRsync(Invocation rsync, String here) {
     var words = rsync.words();
     var operands = IntStream.range(1, words.size())
-        .filter(i -> !words.get(i).startsWith("-") && !words.get(i - 1).matches("-[ef]|--(exclude|include|filter)(-from)?"))
+        .filter(
+            i -> !words.get(i).startsWith("-") && !words.get(i - 1).matches("-[ef]|--(exclude|include|filter)(-from)?"))
         .mapToObj(words::get).toList();
     if (operands.isEmpty() || rsync.has("-[a-zA-Z]*n[a-zA-Z]*|--dry-run")) {
       return Stream.empty();

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-
 /** What is done. */
 final class StatementBuilder extends Family {
   private final ExpressionBuilder expressions;

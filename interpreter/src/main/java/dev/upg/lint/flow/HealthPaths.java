@@ -137,7 +137,8 @@ public final class HealthPaths implements Paths<Health> {
       if (scope.isPresent() && scope.get().node() instanceof Declaration.Scope declared) {
         var left = inside(function.at(call), scope.get().at(declared.leave()), outerCall.orElse(call), now);
         // What the scope itself has taken down is down only if it was entered.
-        boolean mayBeSkipped = !declared.condition().map(test -> scope.get().at(test).truth().orElse(false)).orElse(true)
+        boolean mayBeSkipped = !declared.condition().map(test -> scope.get().at(test).truth().orElse(false))
+            .orElse(true)
             && commands.disruptions(function.at(call)).isEmpty();
         now = mayBeSkipped ? left.join(now) : left;
       }

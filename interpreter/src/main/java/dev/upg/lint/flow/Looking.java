@@ -100,7 +100,8 @@ public final class Looking implements Paths<Boolean> {
   private boolean isOnlyAboutHosts(Term test, Function<Term, String> name) {
     Predicate<Term> isAboutHost = part -> {
       var text = name.apply(part) + functions.commands().of(part).stream().map(Invocation::text).toList();
-      return (Vocabulary.HOST.names(text) || Checks.isAboutFiles(part)) && !Vocabulary.UP.names(text.replace("running_", ""))
+      return (Vocabulary.HOST.names(text) || Checks.isAboutFiles(part))
+          && !Vocabulary.UP.names(text.replace("running_", ""))
           && !part.marks().checksHealth()
           && !part.calls("version") && !(test.calls("all") && text.contains("version"));
     };

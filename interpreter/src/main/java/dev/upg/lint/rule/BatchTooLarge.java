@@ -52,10 +52,12 @@ final class BatchTooLarge {
   private static void scopes(Statement.With with, Statement.ScopeList list, Place at) {
     var scope = with.scopes().get(list.scope());
     if (Nodes.of(at.term(list.items())).filter(nodes -> nodes.areMost() && !nodes.isSingle()).isPresent()
-        && at.counts(new Hazard.TakesDown()).test(scope) && at.term(scope).calls(called -> at.functions().summary(called).disrupts())
+        && at.counts(new Hazard.TakesDown()).test(scope)
+        && at.term(scope).calls(called -> at.functions().summary(called).disrupts())
         && at.commands().disruptions(at.term(scope)).stream().flatMap(change -> change.parts().stream())
             .anyMatch(part -> part.declaration().equals(list))) {
-      at.report("This scope takes all of these servers down at once", list.items().span(), "none is restored before the block ends",
+      at.report("This scope takes all of these servers down at once", list.items().span(),
+          "none is restored before the block ends",
           "Put the `with` inside a `foreach` loop, with a health check after each node.").certain(false);
     }
   }

@@ -167,7 +167,8 @@ record CommandOrder(Place at, Commands commands) {
   private boolean isInBackground(Step stop) {
     return stop.event.term().node() instanceof Expression.RemoteCommand command
         && at.functions().text(command).unwrapped().stream()
-            .anyMatch(one -> one.after() == ShellCommand.Joint.BACKGROUND && commands.is(Trait.STOPS, one.invocation()));
+            .anyMatch(
+                one -> one.after() == ShellCommand.Joint.BACKGROUND && commands.is(Trait.STOPS, one.invocation()));
   }
 
   private boolean waits(Invocation program) {

@@ -180,7 +180,8 @@ final class EndedProtections {
   /** A step in a called function may be anywhere in the {@code try}. */
   private static boolean isInRescue(Step step) {
     return step.event.inside(Statement.Try.class).stream().map(outer -> (Statement.Try) outer.node())
-        .anyMatch(attempt -> attempt.rescue().isPresent() && !attempt.body().span().contains(step.term().node().span()));
+        .anyMatch(
+            attempt -> attempt.rescue().isPresent() && !attempt.body().span().contains(step.term().node().span()));
   }
 
   /** The calls of the scopes, if this is the end of a {@code with}. */

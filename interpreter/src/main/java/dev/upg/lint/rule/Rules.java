@@ -41,7 +41,8 @@ public final class Rules {
 
       warning(Code.MISSED_UNDO, MissedUndo::listen),
       warning(Code.SCOPE_ENDS_EARLY, on -> on.each(Statement.With.class, ScopesWhileDown::endsEarly)
-          .each(Statement.With.class, EndedProtections::scope).each(SourceUnit.Playbook.class, EndedProtections::commands)
+          .each(Statement.With.class, EndedProtections::scope)
+          .each(SourceUnit.Playbook.class, EndedProtections::commands)
           .each(Declaration.Function.class, EndedProtections::commands)),
       warning(Code.USE_SCOPE, on -> on.each(Expression.Call.class, MarkedCalls::useScope)),
       warning(Code.FAILURE_SWALLOWED, on -> on.each(Statement.Try.class, HiddenFailures::rescued)),

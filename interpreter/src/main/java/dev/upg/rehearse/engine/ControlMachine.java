@@ -135,7 +135,8 @@ final class ControlMachine implements AutoCloseable {
     // The journal is deleted with the cluster, so its key needn't be slow to derive.
     var facts = new HashMap<>(Map.of("title", bound.program().title(), "playbook", playbook.file().toString(),
         "practice", "yes", RunKey.ROUNDS, "1"));
-    playbook.rollback().filter(any -> !bound.hasNothingToUndo()).ifPresent(back -> facts.put(WayBack.PLAYBOOK, back.file().toString()));
+    playbook.rollback().filter(any -> !bound.hasNothingToUndo())
+        .ifPresent(back -> facts.put(WayBack.PLAYBOOK, back.file().toString()));
     var request = new RunRequest(bound, directory, playbook.file(), List.of(stage.cluster.inventory()), facts,
         Optional.of(stage.cluster.description()), Optional.empty(), List.of(), continuation, Optional.empty(),
         stage.store, undone);
@@ -148,7 +149,7 @@ final class ControlMachine implements AutoCloseable {
     Runnable cancel = process::kill;
     if (stage.cancellation.register(cancel)) {
       try {
-        new RunSession(request, NATIVES, () -> stage.thisMachine.beside(injector.connector(process), 
+        new RunSession(request, NATIVES, () -> stage.thisMachine.beside(injector.connector(process),
             machine -> new FaultyThisMachine(machine, injector, process)),
             file -> injector.journal(stage.journals.apply(file), process, stage.store.isShared()), clock.of(process),
             front).execute();

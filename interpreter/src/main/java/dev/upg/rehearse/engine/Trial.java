@@ -115,7 +115,8 @@ final class Trial implements AutoCloseable {
   }
 
   Catalog catalog() {
-    return new Catalog(baseline(), cluster, sources, monitor::arePeers, playbook.source().rollback().isPresent() && !playbook.bound().hasNothingToUndo(),
+    return new Catalog(baseline(), cluster, sources, monitor::arePeers,
+        playbook.source().rollback().isPresent() && !playbook.bound().hasNothingToUndo(),
         servers.openings());
   }
 

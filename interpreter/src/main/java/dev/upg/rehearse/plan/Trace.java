@@ -133,7 +133,8 @@ public final class Trace {
         + command.text();
     return add(
         new Point(type, anchor.get() + " " + command.node() + " " + DIGITS.matcher(text).replaceAll(""), Place.ROOT,
-            quoted(Lines.withInput(command.text(), Lines.typed(command.input().orElse("")))) + " on " + command.node()));
+            quoted(Lines.withInput(command.text(), Lines.typed(command.input().orElse("")))) + " on "
+                + command.node()));
   }
 
   public synchronized Point internal(String text) {

@@ -155,6 +155,7 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
   public boolean hasNothingToUndo() {
     var names = Docs.rollbackParameters(program.unit().doc());
     var empty = List.of(Value.NONE, Value.text(""), Value.bool(false), new Value.Items(List.of()));
-    return !names.isEmpty() && program.declaredParameters().keySet().containsAll(names) && names.stream().allMatch(name -> empty.contains(parameters.getOrDefault(name, Value.NONE)));
+    return !names.isEmpty() && program.declaredParameters().keySet().containsAll(names)
+        && names.stream().allMatch(name -> empty.contains(parameters.getOrDefault(name, Value.NONE)));
   }
 }

@@ -85,8 +85,9 @@ final class FileNatives {
 
   private static Value fetch(NativeCall call) throws NativeFailure {
     var directory = call.localDirectory();
-    Optional<Download> download =
-        directory.isPresent() ? Optional.of(Download.to(directory.get(), call.text(3))) : Optional.empty();
+    Optional<Download> download = directory.isPresent()
+        ? Optional.of(Download.to(directory.get(), call.text(3)))
+        : Optional.empty();
     var title = "fetch " + call.text(2) + " to " + call.text(3);
     call.change(new NativeEffect(call.node(0), title, call.duration(4), (network, limit) -> {
       if (isScripted(network) || download.isEmpty()) {

@@ -53,7 +53,8 @@ final class JsonNatives {
 
   /** A string is shown with its quotes only inside an array, so the value is wrapped in one. */
   private static Value write(NativeCall call) throws NativeFailure {
-    var array = new Value.Json(Optional.of(Collections.singletonList(content(call.argument(0).revealed()))), "$").show();
+    var array = new Value.Json(Optional.of(Collections.singletonList(content(call.argument(0).revealed()))), "$")
+        .show();
     return call.derived(array.substring(1, array.length() - 1));
   }
 

@@ -180,7 +180,8 @@ public final class Calls {
   private static List<String> identity(CheckedFunction function, List<Value> arguments) {
     var parts = new ArrayList<String>();
     for (int i = 0; i < arguments.size(); i++) {
-      boolean isMixed = Types.holds(function.signature().parameters().get(i).type(), Type.Simple.STRING_OR_SECRET::equals);
+      boolean isMixed = Types.holds(function.signature().parameters().get(i).type(),
+          Type.Simple.STRING_OR_SECRET::equals);
       parts.add((isMixed ? arguments.get(i).revealed() : arguments.get(i)).show());
     }
     return parts;
@@ -189,7 +190,8 @@ public final class Calls {
   /** An older library declares a string where the function now returns a secret. */
   private static Value asDeclared(CheckedFunction function, Value result) throws NativeFailure {
     if (result instanceof Value.Secret && function.signature().result() == Type.Simple.STRING) {
-      throw new NativeFailure("`" + function.qualifiedName() + "` can't take a secret in this run's version of the library");
+      throw new NativeFailure(
+          "`" + function.qualifiedName() + "` can't take a secret in this run's version of the library");
     }
     return result;
   }

@@ -191,7 +191,8 @@ record ActiveScope(CheckedFunction function, String shown, String defaultCaption
   }
 
   OpenScope open() {
-    return new OpenScope(shown, inside.node(), before(), caption(), ScopeCall.caption(declaration().leaveText(), inside),
+    return new OpenScope(shown, inside.node(), before(), caption(),
+        ScopeCall.caption(declaration().leaveText(), inside),
         inside.ledger().state().isUnsure(place()), "", function.marks().has(Mark.Kind.HARMFUL));
   }
 

@@ -107,7 +107,8 @@ final class Purposes {
         derived.add(next.name().text());
       }
       return (node instanceof Foreach || entersScope(node, module) || node instanceof Statement.ScopeList
-          || node instanceof Statement.Return || node instanceof Statement.Env || (node instanceof Expression && changes(node, module))) && uses.test(node);
+          || node instanceof Statement.Return || node instanceof Statement.Env
+          || (node instanceof Expression && changes(node, module))) && uses.test(node);
     }));
   }
 

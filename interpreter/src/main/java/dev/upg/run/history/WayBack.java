@@ -85,7 +85,8 @@ public record WayBack(String playbook, Map<String, Map<String, String>> nodes, M
 
   /** The oldest of the versions that the nodes return to. */
   public Optional<String> oldestVersion() {
-    return nodes.keySet().stream().filter(this::changesVersion).flatMap(node -> former(node).stream()).filter(Version::isValid)
+    return nodes.keySet().stream().filter(this::changesVersion).flatMap(node -> former(node).stream())
+        .filter(Version::isValid)
         .min(Comparator.comparing(Version::parse));
   }
 
@@ -135,7 +136,8 @@ public record WayBack(String playbook, Map<String, Map<String, String>> nodes, M
     if (!version.isEmpty()) {
       return Names.of(nodes) + " to " + Lines.squeezed(version);
     }
-    return Names.of(nodes) + " to the " + (changes(parameters).contains("files") ? "files" : "state") + " before the run";
+    return Names.of(nodes) + " to the " + (changes(parameters).contains("files") ? "files" : "state")
+        + " before the run";
   }
 
   /** The words of {@link #UNDOES_CHANGES} in a node's parameters. */

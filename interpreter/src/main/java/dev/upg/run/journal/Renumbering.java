@@ -111,7 +111,8 @@ public record Renumbering(Map<Place, Place> places, Collection<Place> again, Col
     }
     // A removed place has its items twice: in what is still around it, and in its whole old place.
     var old = place.after(place.around(Step.Removed.class::isInstance).stream().mapToInt(Place::depth).max().orElse(0));
-    var withItems = old.steps().stream().filter(step -> step instanceof Step.Item || step instanceof Step.Scope).toList();
+    var withItems = old.steps().stream().filter(step -> step instanceof Step.Item || step instanceof Step.Scope)
+        .toList();
     var steps = new ArrayList<Step>();
     int next = 0;
     for (var step : moved.steps()) {

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 /** Writes a run's way back for its lock, and words it for the operator who finds that lock. */
 final class RollbackOffers {
   /** The recorded parameters that say only what is installed. Others may be private. */
-  private static final Set<String> PUBLIC = Set.of(WayBack.VERSION, "packages", "image", WayBack.UNDOES, WayBack.RESTORE_FILES);
+  private static final Set<String> PUBLIC = Set.of(WayBack.VERSION, "packages", "image", WayBack.UNDOES,
+      WayBack.RESTORE_FILES);
 
   private RollbackOffers() {}
 

@@ -274,8 +274,10 @@ public final class RunSession {
           observer.on(event);
         }, observer.operator(), journal.recording(), schedule(journal.recording().history().all(Entry.class).toList()));
     key.ifPresent(run::unlock);
-    request.rollsBack().ifPresent(undone -> run.rollsBack(abort -> undone.close((original, recording) -> abort.apply(original.correctedBy(request.bound()), recording), clock, ambiguous,
-        new LockNodes(request, undone.bound(), Optional.of(undone.run()), cluster.connector())), undone.refusal()));
+    request.rollsBack()
+        .ifPresent(undone -> run.rollsBack(abort -> undone.close(
+            (original, recording) -> abort.apply(original.correctedBy(request.bound()), recording), clock, ambiguous,
+            new LockNodes(request, undone.bound(), Optional.of(undone.run()), cluster.connector())), undone.refusal()));
     if (!front.attach(run)) {
       return RunResult.STOPPED;
     }

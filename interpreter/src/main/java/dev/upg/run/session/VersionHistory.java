@@ -85,7 +85,8 @@ public final class VersionHistory {
   public Set<String> formerVersions(String node) throws IOException {
     var versions = new LinkedHashSet<String>();
     for (int i = 0; has(i); i++) {
-      if (runs.get(i).nodes().contains(node) && runs.get(i).way().changesVersion(node) && isSameServer(runs.get(i).run(), node)) {
+      if (runs.get(i).nodes().contains(node) && runs.get(i).way().changesVersion(node)
+          && isSameServer(runs.get(i).run(), node)) {
         runs.get(i).way().former(node).ifPresent(versions::add);
       }
     }

@@ -25,7 +25,8 @@ import javax.net.ssl.SSLException;
  * @param body JSON, unless a header says otherwise
  * @param headers each replaces the default of that name, and is left out when empty
  */
-public record HttpRequest(String method, String authority, String path, Optional<String> body, Map<String, String> headers,
+public record HttpRequest(String method, String authority, String path, Optional<String> body,
+    Map<String, String> headers,
     Optional<Tls> tls) {
   /** RFC 3986, sections 2.3, 3.3 and 3.4. */
   private static final Pattern NOT_IN_VALUE = Pattern.compile("[^-\\w.~]+");

@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-
 /** A tree as a program: one statement a line, no indentation, parentheses only where the tree needs them. */
 public final class SourcePrinter {
   /** The levels of the grammar, the loosest first. */

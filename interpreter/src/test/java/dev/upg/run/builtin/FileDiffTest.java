@@ -47,7 +47,8 @@ final class FileDiffTest {
   @ValueSource(strings = {"login = sesame", "former: sesame", "sesame", "sesame=="})
   void whatASecretOfTheRunReplacesIsHidden(String old) {
     var shown = diff("conf", "port = 1\n" + old + "\n", "port = 2\nlogin = known\n");
-    assertTrue(shown.contains("-port = 1\n") && shown.contains("+login = <hidden>") && !shown.contains("sesame"), shown);
+    assertTrue(shown.contains("-port = 1\n") && shown.contains("+login = <hidden>") && !shown.contains("sesame"),
+        shown);
   }
 
   @Test

@@ -80,7 +80,8 @@ class HttpRequestTest {
   void aPostHasItsBodyAndItsLengthInBytes() throws Exception {
     var sent = serve("\"}",
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5;x=y\r\n{\"a\":\r\n2\r\n1}\r\n0\r\n\r\n");
-    var request = new HttpRequest("POST", "h:1", "/x", Optional.of("{\"db\":\"ü\"}"), Map.of("Authorization", "upg"), Optional.empty());
+    var request = new HttpRequest("POST", "h:1", "/x", Optional.of("{\"db\":\"ü\"}"), Map.of("Authorization", "upg"),
+        Optional.empty());
     assertEquals(new HttpReply(200, "{\"a\":1}"), send(request, LIMIT));
     assertTrue(
         sent.get().contains("Authorization: upg\r\nContent-Type: application/json\r\nContent-Length: 11\r\n\r\n"),

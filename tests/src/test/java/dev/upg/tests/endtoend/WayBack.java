@@ -73,8 +73,10 @@ record WayBack(PracticeCluster cluster, Path playbook, Path folder, Upg upg) {
     new ObjectMapper().writeValue(parameters.toFile(), UpgOverSsh.parameters(playbook, cluster));
     return List.of(playbook.toString(), "-i", cluster.inventory().toString(), "--ssh-config",
         cluster.sshConfig().toString(),
-        "--set-file", parameters.toString(), "--set", "files=" + Files.writeString(folder.resolve("note"), "new") + "=note",
-        "--set", "before_each_local=touch " + folder.resolve("drained"), "--set", "after_each_local=rm -f " + folder.resolve("drained"));
+        "--set-file", parameters.toString(), "--set",
+        "files=" + Files.writeString(folder.resolve("note"), "new") + "=note",
+        "--set", "before_each_local=touch " + folder.resolve("drained"), "--set",
+        "after_each_local=rm -f " + folder.resolve("drained"));
   }
 
   private List<File> notes() {

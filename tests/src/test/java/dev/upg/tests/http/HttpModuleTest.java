@@ -201,11 +201,13 @@ class HttpModuleTest {
 
   @Test
   void headersReplaceTheDefaults() throws IOException {
-    assertEquals(List.of(), run("""
-        let api = server.with(headers: { "X-Token": password + "\\n", "content-type": "text/plain", host: "a.example", accept: "", authorization: "own" })
-        api.send("PUT", "/")
-        api.send("PUT", "/", authorization: password)
-        """, port(), "direct"));
+    assertEquals(List.of(),
+        run("""
+            let api = server.with(headers: { "X-Token": password + "\\n", "content-type": "text/plain", host: "a.example", accept: "", authorization: "own" })
+            api.send("PUT", "/")
+            api.send("PUT", "/", authorization: password)
+            """,
+            port(), "direct"));
     assertEquals(Map.of("X-token", List.of("open sesame"), "Content-type", List.of("text/plain"), "Host",
         List.of("a.example"), "Authorization", List.of("own"), "Connection", List.of("close"), "Content-length",
         List.of("0")), Map.copyOf(headers.getFirst()));
@@ -231,7 +233,8 @@ class HttpModuleTest {
         let body = "key=${http.encode(password)}"
         let replies = [server.ask("/", body), server.reply("/", body), server.tell("/", body), server.tell_once("/", body)]
         let responses = [server.query("/", "POST", body), server.send("POST", "/", body), server.send_once("POST", "/", body)]
-        """, port(), "direct");
+        """,
+        port(), "direct");
     assertEquals(Collections.nCopies(7, "POST / upg key=open%20sesame"), asked);
   }
 
@@ -250,10 +253,12 @@ class HttpModuleTest {
 
   @Test
   void aResumeReportsThatACompletedRequestHadOtherHeaders() throws IOException {
-    var playbook = PLAYBOOK.formatted("server.with(headers: { tenant: tenant }).send(\"PUT\", \"/\")\nremote web[0] \"false\"");
+    var playbook = PLAYBOOK
+        .formatted("server.with(headers: { tenant: tenant }).send(\"PUT\", \"/\")\nremote web[0] \"false\"");
     Files.writeString(folder.resolve("hosts.ini"), "[web]\nhere ansible_connection=local\n");
     Files.writeString(folder.resolve("values.yml"), "password: sesame\nport: " + port());
-    Files.writeString(folder.resolve("a.upg"), playbook.replace("param port", "param tenant: string = \"a\"\nparam port"));
+    Files.writeString(folder.resolve("a.upg"),
+        playbook.replace("param port", "param tenant: string = \"a\"\nparam port"));
     var failed = new Session(folder).run("run", "a.upg", "-i", "hosts.ini", "--set-file", "values.yml");
     assertEquals(3, failed.code(), failed.seen());
     var resumed = new Session(folder).run("resume", "--accept-changes", "--set", "tenant=b").seen();

@@ -28,7 +28,8 @@ class ChangesTest extends ToyJobs {
         chmod 600 a/conf/toy.conf
         mkdir -p toy/conf; echo 2.0 > toy/installed; echo shipped > toy/conf/toy.conf; tar -czf toy.tgz toy
         """);
-    assertEnds(run("upgrade.upg", on("a", "version=2.0", "archive=DIR/toy.tgz", FILES + ",DIR/next=conf/libadded.so", COMMAND, UNDO)), 0);
+    assertEnds(run("upgrade.upg",
+        on("a", "version=2.0", "archive=DIR/toy.tgz", FILES + ",DIR/next=conf/libadded.so", COMMAND, UNDO)), 0);
     shell("test $(stat -c %a a/conf/toy.conf) = 600");
     assertEnds(session.run("rollback", "--yes"), 0, "what `files` has replaced");
     assertEquals("stop-a migrate-2.0-new start-a stop-a undo-1.0-old start-a", events());

@@ -17,14 +17,16 @@ class HooksTest extends ToyJobs {
   void theyEncloseTheHandOverAndTheHealthCheck() throws IOException {
     write("leader", "a");
     var log = " >> " + folder.resolve("events");
-    assertEnds(upgrade(INSTALL, on("a", DRAIN, ENABLE, "before_each=echo $VERSION" + log, "after_each=echo up" + log)), 0,
+    assertEnds(upgrade(INSTALL, on("a", DRAIN, ENABLE, "before_each=echo $VERSION" + log, "after_each=echo up" + log)),
+        0,
         "▸ a  before_each_local", "restored  a with `echo up");
     assertEquals("drain-a 2.0 hand-over stop-a start-a up enable-a", events());
   }
 
   @Test
   void theLastCheckComesAfterThem() throws IOException {
-    assertEnds(upgrade(INSTALL, on("a", "before_each_local=rm c/running", ENABLE, "heal_timeout=3s")), FAILED, "a was not stopped");
+    assertEnds(upgrade(INSTALL, on("a", "before_each_local=rm c/running", ENABLE, "heal_timeout=3s")), FAILED,
+        "a was not stopped");
     assertEquals("enable-a", events());
   }
 
@@ -90,7 +92,8 @@ class HooksTest extends ToyJobs {
 
   @Test
   void aPlanShowsThemAndRunsNone() throws IOException {
-    assertEnds(session.run("plan", "restart.upg", "-i", "hosts.ini", "--set", DRAIN, "--set", ENABLE), 0, "echo drain-$NODE", "echo enable-$NODE");
+    assertEnds(session.run("plan", "restart.upg", "-i", "hosts.ini", "--set", DRAIN, "--set", ENABLE), 0,
+        "echo drain-$NODE", "echo enable-$NODE");
     assertEquals("", events());
   }
 

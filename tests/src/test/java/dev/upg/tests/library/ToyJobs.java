@@ -21,7 +21,8 @@ abstract class ToyJobs extends ToyServers {
   /** The nodes share the user's home directory. */
   @AfterEach
   void removeCopies() throws IOException {
-    ScriptFiles.run("sh", "-c", "for run in \"$0\"/.upg/runs/2*; do rm -f ~/.upg/files/*\"${run##*/}\"*; done", folder.toString());
+    ScriptFiles.run("sh", "-c", "for run in \"$0\"/.upg/runs/2*; do rm -f ~/.upg/files/*\"${run##*/}\"*; done",
+        folder.toString());
   }
 
   private void writeJob(String job, String mark, String target, String parameter, String record) throws IOException {
@@ -50,7 +51,9 @@ abstract class ToyJobs extends ToyServers {
 
   /** The options for these nodes and parameters, in which {@code DIR} is the folder. */
   String[] on(String nodes, String... parameters) {
-    return Stream.concat(Stream.of("--limit", nodes), Stream.of(parameters).flatMap(one -> Stream.of("--set", one.replace("DIR", folder.toString()))))
+    return Stream
+        .concat(Stream.of("--limit", nodes),
+            Stream.of(parameters).flatMap(one -> Stream.of("--set", one.replace("DIR", folder.toString()))))
         .toArray(String[]::new);
   }
 }

@@ -84,7 +84,8 @@ final class Mutator {
   }
 
   private void unscope(Statement.With with, Expression replaced) {
-    var others = with.scopes().stream().filter(scope -> !scope.equals(replaced)).map(scope -> scope.span().text()).toList();
+    var others = with.scopes().stream().filter(scope -> !scope.equals(replaced)).map(scope -> scope.span().text())
+        .toList();
     var block = (others.isEmpty() ? "step \"unscoped\"" : "with " + String.join(", ", others)) + " "
         + with.body().span().text();
     var scope = name(replaced);

@@ -80,7 +80,8 @@ final class VaryingScopesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'## @current hooks', hooks, fixed", "'', hooks, typo", "'## @current hooks', hooks.with(count: 2), typo"})
+  @CsvSource({"'## @current hooks', hooks, fixed", "'', hooks, typo",
+      "'## @current hooks', hooks.with(count: 2), typo"})
   void onlyAMarkedSetOfParametersReachesALeaveThatHasFailed(String mark, String argument, String sent) {
     var playbook = """
         record Hooks { last: string = "typo"; count: int = 1 }
