@@ -80,7 +80,8 @@ final class ReadyMadeTest extends CommandsInFolder {
   @CsvSource({"new etcd/restart, etcd/restart", "new ours --from etcd/restart, ours"})
   void aCopyComesWithAnInventoryThatFits(String command, String stem) throws IOException {
     expect(Exit.FINE, "from the ready-made etcd/restart", command.split(" "));
-    assertEquals(expect(Exit.FINE, "step \"stop\"", "playbooks", "etcd/restart"),
+    assertEquals(expect(Exit.FINE, "step \"stop\"", "playbooks", "etcd/restart")
+        .replace("@rollback restart.upg for", "@rollback etcd/restart for"),
         Files.readString(folder.resolve(stem + ".upg")));
     expect(Exit.FINE, "meets the requirements of `" + stem + ".upg`", "inventory", "-i", stem + ".ini", stem + ".upg");
     expect(Exit.FINE, "meets the requirements of `etcd/check`", "inventory", "-i", stem + ".ini", "etcd/check");

@@ -57,6 +57,18 @@ class ChangesTest extends ToyJobs {
 
   @Test
   @Thorough
+  void aFileThatAResumeAddsIsRolledBackAndReachesNoEarlierServer() throws IOException {
+    write("b/broken-1.0", "");
+    assertEnds(run("restart.upg"), FAILED);
+    Files.delete(folder.resolve("b/broken-1.0"));
+    assertEnds(session.run("resume", "--set", FILES.replace("DIR", folder.toString()), "--accept-changes"), 0);
+    assertEquals("new", read("c/conf/toy.conf"));
+    assertEnds(session.run("rollback", "--yes"), 0);
+    assertEquals("old old", read("a/conf/toy.conf") + " " + read("c/conf/toy.conf"));
+  }
+
+  @Test
+  @Thorough
   void eachRunHasItsOwnCopyAndALaterEditIsKept() throws IOException {
     assertEnds(run("restart.upg", on("a", FILES)), 0);
     write("a/conf/toy.conf", "second");

@@ -29,7 +29,8 @@ final class AdviceCoverageTest {
       "mkdir -p build/latest/output && ln -s ../../../bin ../../../lib build/latest/output");
   /** Names of input that is wrong, and quoted facts. */
   private static final Set<String> NO_COMMANDS = Set.of("address", "address:port", "container", "home", "port", "tools",
-      "archive", "version", "shell_on", "collector_config", "prepare", "roll", "meta_level", "restart_window",
+      "archive", "version", "shell_on", "collector_config", "config", "files", "prepare", "roll", "meta_level",
+      "restart_window",
       "${old}", "${line}", "package.previous", "server_list", "config.ini", "pegasus_server -v", "${settings.join(\"",
       "\")}");
 
