@@ -151,6 +151,16 @@ class CassandraFilesTest {
   }
 
   @Test
+  void aFileIsRefusedBesideTheNewConfigurationDirectory() throws IOException {
+    shell("sh start");
+    var said = MACHINE.said(home, "export JAVA_HOME=" + home.resolve("jdk17") + "\n", """
+        let both = release.with(files: ["${node.home}/start=conf/logback.xml"])
+        say "${cassandra.upgrade_findings(ring, both, 1B, [])}"
+        """);
+    assertTrue(said.getLast().contains("gets its configuration from conf-5.0.2, and `files` has"), said::toString);
+  }
+
+  @Test
   void aConfigurationThatTheArchiveKeepsIsBackedUp() throws IOException {
     shell("""
         rm -r conf && mkdir -p shared release/tools && ln -s shared conf
