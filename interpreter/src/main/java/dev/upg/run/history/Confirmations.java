@@ -51,7 +51,8 @@ final class Confirmations {
     if (!node.isEmpty()) {
       concerned.addAll(waiting(new OfNode(node)));
     }
-    concerned.removeIf(attempt -> gate.isBefore(attempt.key) || (attempt.isDoubted && !isBeside(gate, attempt.key)));
+    concerned.removeIf(attempt -> gate.isBefore(attempt.key) || gate.isInPreludeOf(attempt.key)
+        || (attempt.isDoubted && !isBeside(gate, attempt.key)));
     for (var attempt : concerned) {
       if (attempt.isCompleted() && attempt.confirmedBy == null) {
         attempt.confirmedBy = gate;

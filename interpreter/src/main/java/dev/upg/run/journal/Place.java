@@ -145,6 +145,13 @@ public record Place(List<Step> steps) implements Comparable<Place> {
     return at < Math.min(depth(), other.depth()) && after(at).partOrder() < other.after(at).partOrder();
   }
 
+  /** Whether this is in a scope's code before {@code enter}, and the other in the block of that {@code with}. */
+  public boolean isInPreludeOf(Place other) {
+    int at = shared(other);
+    return at + 1 < depth() && at < other.depth() && steps.get(at) instanceof Step.Scope
+        && steps.get(at + 1) instanceof Step.Statement && other.steps.get(at) == Step.Part.BODY;
+  }
+
   private int partOrder() {
     var part = steps.getFirst() instanceof Step.Scope && depth() > 1 ? steps.get(1) : steps.getFirst();
     if (part == Step.Part.ENTER) {
