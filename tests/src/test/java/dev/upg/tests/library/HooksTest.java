@@ -92,22 +92,23 @@ class HooksTest extends ToyJobs {
 
   @Test
   void theCheckOfAScopeThatIsNotEnteredConfirmsNoStartInItsBlock() throws IOException {
-    write("own.upg", """
-        playbook "Own"
-        inventory { group db { nodes 3; home: path } }
-        probe has(node: node { home: path }, name: string) -> bool { return (probe node in node.home accept [0, 1] "test -e ${name}").code == 0 }
-        scope hooked(node: node { home: path }) {
-          require has(node, "start")
-          enter if node.name == "other" { say "in" }
-          leave { say "out" }
-        }
-        foreach node in db {
-          with hooked(node) {
-            remote node in node.home on resume rerun "if [ -e fixed ]; then touch up; fi"
-            require has(node, "up")
-          }
-        }
-        """);
+    write("own.upg",
+        """
+            playbook "Own"
+            inventory { group db { nodes 3; home: path } }
+            probe has(node: node { home: path }, name: string) -> bool { return (probe node in node.home accept [0, 1] "test -e ${name}").code == 0 }
+            scope hooked(node: node { home: path }) {
+              require has(node, "start")
+              enter if node.name == "other" { say "in" }
+              leave { say "out" }
+            }
+            foreach node in db {
+              with hooked(node) {
+                remote node in node.home on resume rerun "if [ -e fixed ]; then touch up; fi"
+                require has(node, "up")
+              }
+            }
+            """);
     assertEnds(run("own.upg", on("a")), FAILED);
     write("a/fixed", "");
     assertEnds(session.run("resume"), 0);
