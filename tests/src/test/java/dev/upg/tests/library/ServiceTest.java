@@ -291,6 +291,55 @@ class ServiceTest {
   }
 
   @Test
+  void thePartsOfAnArchiveAreInstalledAndRestoredEachInItsDirectory() throws Exception {
+    var files = List.of("bin/version", "jobs/version", "jobs/lib/own", "conf/version");
+    for (var file : files) {
+      write(home.resolve(file), "1");
+      write(folder.resolve("kv-2").resolve(file), "2");
+    }
+    write(home.resolve("bin/kv.pid"), "7");
+    assertEquals(0, new ProcessBuilder("tar", "czf", "kv.tgz", "kv-2").directory(folder.toFile()).start().waitFor());
+    var declarations = """
+        let parted = server.with(parts: [service.Part("bin"), service.Part("jobs")])
+        let release = service.Release(version("2"), "%s")
+        probe version_in(node: node, folder: path) -> version? { return (probe node in folder "cat version").stdout.version() }
+        """.formatted(folder.resolve("kv.tgz"));
+    var rollback = declarations + """
+        let back = service.Release(version("1"), kind: "rollback")
+        say "${parted.check_rollback(back, version("2"), folder -> version_in(host[0], folder), [], true).size()}"
+        parted.install(back)
+        """;
+
+    assertEquals(List.of("0"), run(declarations + """
+        say "${service.check_release([parted], release, 0B).size()}"
+        parted.install(release, ["jobs/lib/own"])
+        """));
+    assertEquals(List.of("2", "2", "1", "1"), read(files));
+    assertEquals(List.of("0"), run(rollback));
+    assertEquals(List.of("1", "1", "1", "1"), read(files));
+
+    // Another server in this home has installed only the first part.
+    run(declarations + "server.with(parts: [service.Part(\"bin\")]).install(release)");
+    assertEquals(List.of("2", "1", "1", "1"), read(files));
+    assertEquals(List.of("0"), run(rollback));
+    assertEquals(List.of("1", "1", "1", "1"), read(files));
+    assertEquals("7", Files.readString(home.resolve("bin/kv.pid")));
+  }
+
+  private static void write(Path file, String text) throws IOException {
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, text);
+  }
+
+  private List<String> read(List<String> files) throws IOException {
+    var texts = new ArrayList<String>();
+    for (var file : files) {
+      texts.add(Files.readString(home.resolve(file)));
+    }
+    return texts;
+  }
+
+  @Test
   void filesThatWereRestoredByHandNeedOnlyARestart() throws IOException {
     sleep(home, "600");
     assertEquals(List.of("0"), run("""

@@ -40,7 +40,7 @@ class CoverageTest {
       "_problems_before_stop", "_partition_problems", "_replicas_on", "_is_repair_suspended",
       "_as_problems", "_recovery_problems", "_interval", "await_recovery", "_no_return", "_settings_of",
       "_await_repaired",
-      "_service_part", "upload", "_stage", "placed_version", "place_config", "_next_host_names", "start_process",
+      "_stage_programs", "_staged_version", "_upload_config", "upload", "_stage", "placed_version", "place_config", "_next_host_names", "start_process",
       "_still_runs", "try_release", "_check_program");
 
   /** By name in a case, or as a part of a function that has one. */
