@@ -127,6 +127,17 @@ class OpenmldbLostWritesTest {
     }
   }
 
+  @Test
+  void theNameserverIsRepairedWhileTheReplicasAreKept() throws Exception {
+    try (var run = cluster(true)) {
+      var kept = assertKept(run, run.resume(crashAfter(4, run)));
+
+      assertEquals(kept, assertKept(run, run.cluster().run("restart.upg", Map.of())));
+      assertTrue(run.cluster().component("nameserver-1").running());
+      assertEquals(1, run.cluster().component("nameserver-2").starts());
+    }
+  }
+
   /** The nameserver recovers a tablet that starts, and deletes its binlog for that. */
   @Test
   void aTabletWithLostWritesIsNotStartedBeforeTheyAreCopied() throws Exception {

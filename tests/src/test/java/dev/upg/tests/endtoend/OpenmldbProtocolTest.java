@@ -7,13 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.event.RunEvent;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What OpenMLDB gets from {@code rolling}: the last check, the comparison of settings, and the repair of a component that is down. */
 @Thorough
@@ -52,6 +58,89 @@ class OpenmldbProtocolTest {
       assertEquals(2, cluster.component("tablet-2").starts());
       assertTrue(cluster.state().healthy());
     }
+  }
+
+  @Test
+  void aCrashedLeaderKeepsTheWritesThatOnlyItHasAfterAFailedStartAndAKill() throws Exception {
+    try (var run = new OpenmldbRun(new OpenmldbUpgrade(Clock.virtual(Instant.now())), Map.of())) {
+      run.startOver("restart.upg", Map.of());
+      crashAfterAWrite(run.cluster(), "tablet-2");
+      var script = run.cluster().file("host-2", "tablet/bin/start.sh");
+      var original = Files.readString(script);
+      Files.writeString(script, "");
+      assertFails(run.resume(), "exited after it was started");
+      run.assertSettingsRestored();
+      Files.writeString(script, original);
+      run.killAt(event -> OpenmldbRun.sends(event, "start.sh start"));
+
+      var repair = run.resume();
+
+      run.assertNothingLost();
+      run.assertRestored(repair);
+    }
+  }
+
+  @Test
+  void twoTabletsAreRepairedAfterTheirFailover() throws Exception {
+    try (var cluster = new OpenmldbUpgrade("writes-paused")) {
+      cluster.crash("tablet-2");
+      cluster.sleep(Duration.ofMinutes(2));
+      cluster.crash("tablet-3");
+      cluster.sleep(Duration.ofMinutes(2));
+      var file = cluster.file("host-2", "conf/tablet.flags");
+      var flags = Files.readString(file);
+      Files.writeString(file, flags + "--recycle_bin_enabled=false\n");
+      assertFails(cluster.run("restart.upg", Map.of(), event -> false, "tablet-2"), "[no-recycle-bin]");
+      Files.writeString(file, flags);
+
+      var repair = assertRepairs(cluster, Map.of(), "tablet-2", "tablet-3");
+
+      assertTrue(repair.events().stream()
+          .anyMatch(event -> event instanceof RunEvent.Remarked remark && remark.text().contains("recycle_bin")));
+    }
+  }
+
+  @Test
+  void allComponentsButTheTabletsAreRepaired() throws Exception {
+    try (var cluster = new OpenmldbUpgrade()) {
+      String[] down = {"nameserver-1", "nameserver-2", "apiserver-1", "taskmanager-1"};
+      cluster.editInventory(" endpoint=\\S+", "");
+      List.of(down).forEach(cluster::crash);
+
+      assertRepairs(cluster, Map.of(), down);
+    }
+  }
+
+  @Test
+  void theFirstNameserversBrokenFlagsAreReplaced(@TempDir Path folder) throws Exception {
+    try (var cluster = new OpenmldbUpgrade()) {
+      var file = cluster.file("host-1", "conf/nameserver.flags");
+      var good = Files.copy(file, folder.resolve("good.flags"));
+      cluster.crash("nameserver-1");
+      Files.writeString(file, "--endpoint=127.0.0.1:1\n");
+
+      assertRepairs(cluster, Map.of("files", List.of(good + "=conf/nameserver.flags")), "nameserver-1");
+    }
+  }
+
+  /** Followers get a write in the model's next step. */
+  private static void crashAfterAWrite(OpenmldbUpgrade cluster, String tablet) throws InterruptedException {
+    long before = cluster.now().acknowledged();
+    while (cluster.now().acknowledged() == before) {
+      cluster.sleep(Duration.ofMillis(100));
+    }
+    cluster.crash(tablet);
+  }
+
+  private static Upgrade.Result assertRepairs(OpenmldbUpgrade cluster, Map<String, Object> settings, String... down)
+      throws IOException {
+    var repair = cluster.run("restart.upg", settings, event -> false, down);
+    assertEquals(Outcome.SUCCEEDED, repair.outcome(), repair::toString);
+    List.of(down).forEach(name -> assertEquals(2, cluster.component(name).starts(), name));
+    assertTrue(cluster.state().healthy());
+    assertEquals(Map.of("auto_failover", "true"), cluster.state().settings());
+    assertEquals(Map.of(), cluster.now().lost());
+    return repair;
   }
 
   @Test
