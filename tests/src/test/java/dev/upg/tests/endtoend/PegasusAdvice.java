@@ -9,6 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
@@ -45,6 +46,12 @@ abstract class PegasusAdvice {
   static String quoted(String output, String words) {
     return Pattern.compile(Pattern.quote(words) + " `([^`]+)`").matcher(output).results().findFirst()
         .orElseThrow(() -> new AssertionError("no advice after \"" + words + "\":\n" + output)).group(1);
+  }
+
+  /** Reads the copy of a replaced {@code config.ini} that the output names first. */
+  static String replacedFile(String output) throws IOException {
+    return Files.readString(Path.of(Pattern.compile("file is\\s+(\\S+)").matcher(output).results().findFirst()
+        .orElseThrow(() -> new AssertionError("no copy is named:\n" + output)).group(1)));
   }
 
   static void sh(Path directory, String command) throws IOException, InterruptedException {

@@ -43,7 +43,7 @@ final class PegasusAdviceTest extends PegasusAdvice {
     assertFalse(resumed.contains("keeps a config.ini"), resumed);
     assertEquals(Files.readString(file), Files.readString(config(NODE)));
     assertEquals(Files.readString(file), Files.readString(config("replica-3")));
-    assertEquals(original, Files.readString(config(NODE).resolveSibling("config.ini.before")));
+    assertEquals(original, replacedFile(failed));
     assertEquals(2, cluster.now().node(NODE).starts());
   }
 

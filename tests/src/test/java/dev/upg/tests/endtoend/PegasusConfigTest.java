@@ -10,6 +10,7 @@ import dev.upg.cli.Session;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +54,9 @@ final class PegasusConfigTest extends PegasusAdvice {
     assertTrue(succeeds(run("upgrade.upg", options)).contains("nothing was installed"));
     assertEquals(2, cluster.now().node(NODE).starts());
 
-    succeeds(rollback());
+    var returned = succeeds(rollback());
     List.of(NODE, "meta-2", "collector-1").forEach(node -> assertRuns(node, "2.4.0", ""));
-    assertEquals(originals.get(NODE) + GOOD, Files.readString(config(NODE).resolveSibling("config.ini.before")));
+    assertEquals(originals.get(NODE) + GOOD, replacedFile(returned));
     Files.writeString(config(NODE), originals.get(NODE) + "# later\n");
     succeeds(rollback());
     assertRuns(NODE, "2.4.0", "# later\n");
@@ -141,6 +142,41 @@ final class PegasusConfigTest extends PegasusAdvice {
   }
 
   @Test
+  void theFilesThatRelease030LeftAreRolledBack() throws Exception {
+    succeeds(run("upgrade.upg", "--limit", "collector-1"));
+    sh(cluster.home("collector-1"), """
+        set -e; mkdir .configs; cd bin
+        cp config.ini ../.configs/2.4.0.ini; chmod 440 ../.configs/2.4.0.ini; cp config.ini config.ini.before
+        echo '# new' >> config.ini; cp config.ini config.ini.sent
+        """);
+    var returned = succeeds(upg("rollback", "--yes"));
+    assertRuns("collector-1", "2.4.0", "");
+    assertEquals("r--r-----", mode("collector-1"));
+    assertEquals(originals.get("collector-1") + GOOD, replacedFile(returned));
+  }
+
+  @Test
+  void aLinkBecomesAFileWithTheSameModeAndItsTargetStays() throws Exception {
+    var shared = Files.move(config("collector-1"), folder.resolve("shared.ini"));
+    Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("r--r-----"));
+    Files.createSymbolicLink(config("collector-1"), shared);
+    succeeds(run("configuration.upg", "--limit", "collector-1", "--set", "config=" + file("collector-1")));
+    assertRuns("collector-1", "2.4.0", GOOD);
+    assertEquals("r--r-----", mode("collector-1"));
+    assertEquals(originals.get("collector-1"), Files.readString(shared));
+  }
+
+  @Test
+  void aPlanShowsTheDifferences() throws IOException {
+    var words = cluster.command(Upgrade.playbook("configuration.upg"), "--limit", "collector-1", "--set",
+        "config=" + file("collector-1"));
+    words[0] = "plan";
+    var plan = succeeds(upg(words));
+    assertTrue(plan.lines().anyMatch(line -> line.matches(".*\\+ ?# new")), plan);
+    assertRuns("collector-1", "2.4.0", "");
+  }
+
+  @Test
   void aMissingFileIsRefusedBeforeAnyChange() throws IOException {
     Files.delete(file("meta-3"));
     assertTrue(fails(upgrade(NODE + ",meta-3"), "preflight failed(?s:.*)meta-3.ini").contains("Nothing was changed"));
@@ -148,6 +184,10 @@ final class PegasusConfigTest extends PegasusAdvice {
 
   private Path file(String node) {
     return folder.resolve(node + ".ini");
+  }
+
+  private String mode(String node) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(config(node)));
   }
 
   private Path each() {

@@ -63,18 +63,16 @@ class ServerFilesTest {
   @Test
   void pegasusReplacesALinkToASharedConfigurationAndNotItsTarget() throws Exception {
     kv.shell("text=shared file ../config.ini; mkdir bin; ln -s ../../config.ini bin; text=new file ../next");
-    assertEquals("", kv.run("""
+    var output = kv.runWithMounts("", """
         pegasus_server.keep_config(node, version("2.4.0"))
         pegasus_server.place_config(node, "${node.home}/../next")
         pegasus_server.replace_config(node)
         pegasus_server.refresh_config(node, "replica", "${node.home}/../next")
-        """));
-    assertEquals("shared\nnew\nshared", kv.shell("cat ../config.ini bin/config.ini bin/config.ini.before"));
-    assertEquals("", kv.run("""
+        remote node in node.home "cat ../config.ini bin/config.ini bin/config.ini.before > replaced"
         pegasus_server.restore_config(node, version("2.3.0"))
         pegasus_server.forget_configs(node, [version("2.3.0")])
         pegasus_server.restore_config(node, version("2.4.0"))
-        """));
-    assertEquals("shared\nnew", kv.shell("cat bin/config.ini bin/config.ini.before"));
+        """, "cat replaced bin/config.ini ../.upg/files/*before*");
+    assertTrue(output.endsWith("shared\nnew\nshared\nshared\nnew"), output);
   }
 }

@@ -31,16 +31,16 @@ class CoverageTest {
       "_address_at_start", "_find_tools", "_no_findings",
       "_check_restart", "_check_files", "_prepare_server", "_is_replaced", "_install_release",
       "_recorded_starts", "_window", "cluster_with", "_members", "running_version", "has_unread_config",
-      "refresh_config", "_start_server", "_await_replica_server", "_await_meta_server", "_await_collector",
+      "detach_config", "_start_server", "_await_replica_server", "_await_meta_server", "_await_collector",
       "_await_other_meta_servers", "_leads", "_needs_release", "roll", "_stop_problems", "_require_leader_last",
       "_require_other_meta_servers", "stop_process", "_ensure_drained", "_is_window_reopened",
       "_running_version", "_identify", "_reported_start",
-      "stop_permanently", "_irreversible", "_configs_for", "_check_config", "_needs_config", "_plan_config_rollback",
-      "_roll_back_config", "_kept", "kept_config", "kept_versions", "keep_config", "forget_configs", "restore_config",
+      "stop_permanently", "_irreversible", "_configs_for", "_needs_config", "_plan_config_rollback",
+      "_roll_back_config", "_kept", "kept_config", "kept_versions", "_keep_config", "forget_configs", "restore_config",
       "_problems_before_stop", "_partition_problems", "_replicas_on", "_is_repair_suspended",
       "_as_problems", "_recovery_problems", "_interval", "await_recovery", "_no_return", "_settings_of",
       "_await_repaired",
-      "_stage_programs", "_staged_version", "_upload_config", "upload", "_stage", "placed_version", "place_config", "_next_host_names", "start_process",
+      "_stage_programs", "_staged_version", "_upload_config", "upload", "_stage", "placed_version", "start_process",
       "_still_runs", "try_release", "_check_program");
 
   /** By name in a case, or as a part of a function that has one. */
