@@ -67,6 +67,11 @@ final class DolphindbUpgrade implements AutoCloseable {
         event -> false, question -> true);
   }
 
+  Upgrade.Result rollBackOffline(String version) throws IOException {
+    return Upgrade.run(cluster, clock, PLAYBOOKS.resolve("offline-rollback.upg"), Map.of("version", version),
+        event -> false, question -> true);
+  }
+
   /** A copy of upgrade.upg without the step of this title. */
   String without(String step) throws IOException {
     var text = Files.readString(PLAYBOOKS.resolve("upgrade.upg"))

@@ -106,7 +106,7 @@ class GrayScaleTest {
   }
 
   /** The hosts in the order in which they were stopped. */
-  private static List<String> stopped(Upgrade.Result run) {
+  static List<String> stopped(Upgrade.Result run) {
     return run.events().stream().filter(RunEvent.StepStarted.class::isInstance).map(RunEvent.StepStarted.class::cast)
         .filter(step -> step.title().equals("stop all nodes of the host")).map(step -> step.node().orElseThrow())
         .toList();

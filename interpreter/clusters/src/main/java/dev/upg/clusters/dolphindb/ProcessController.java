@@ -48,7 +48,8 @@ final class ProcessController extends ScriptServer {
         return;
       }
       boolean again = member.get().starts() > 0;
-      var failure = again ? faults.startFails(member.get(), words.get(3)) : Optional.<String>empty();
+      var fault = again ? faults.startFails(member.get(), words.get(3)) : Optional.<String>empty();
+      var failure = fault.or(() -> site.preload(member.get(), words.get(3)));
       if (failure.isPresent()) {
         request.answer("fail " + failure.get());
         return;

@@ -108,9 +108,9 @@ public record Functions(DolphindbModel model, Site site, Consumer<Member> start,
   }
 
   private Table plugins(Member on) {
-    var plugin = site.plugin(on);
-    return new Table("plugin STRING, version STRING, user STRING, time TIMESTAMP")
-        .row(plugin.get(0), plugin.get(2), "admin", on.stateSince());
+    var table = new Table("plugin STRING, version STRING, user STRING, time TIMESTAMP");
+    site.plugin(on).ifPresent(plugin -> table.row(plugin.get(0), plugin.get(2), "admin", on.stateSince()));
+    return table;
   }
 
   private static Object unknownTable(List<Object> arguments) throws Refused {

@@ -16,6 +16,11 @@ record Queries(DolphindbModel model) {
       .compile("select count\\(\\*\\) as cnt " + CHUNKS + " group by state, replicaCount");
   private static final Pattern UNSOUND = Pattern
       .compile("select top (\\d+) \\* " + CHUNKS + " where state != \"COMPLETE\" or replicaCount < (\\d+)");
+  /** No replica of the model is ever corrupted. */
+  private static final Pattern FLAGGED = Pattern.compile(
+      "select top (\\d+) \\* " + CHUNKS + " where state != \"COMPLETE\"( or replicas like \"%:1:(false|true):%\")+");
+  private static final Pattern LATEST = Pattern
+      .compile("select top (\\d+) \\* " + CHUNKS + " order by lastUpdated desc");
   private static final Pattern ELSEWHERE = Pattern
       .compile("select count\\(\\*\\) as cnt " + CHUNKS + " where not \\((replicas like .+)\\)");
   private static final Pattern LIKE = Pattern.compile("replicas like \"(?:%,)?(\\w+):%\"");
@@ -44,6 +49,16 @@ record Queries(DolphindbModel model) {
       return views.chunks(storage.chunks().stream()
           .filter(chunk -> !views.state(chunk).equals("COMPLETE") || storage.live(chunk).size() < factor)
           .limit(Integer.parseInt(unsound.group(1))).toList());
+    }
+    var flagged = FLAGGED.matcher(script);
+    if (flagged.matches()) {
+      return views.chunks(storage.chunks().stream().filter(chunk -> !views.state(chunk).equals("COMPLETE"))
+          .limit(Integer.parseInt(flagged.group(1))).toList());
+    }
+    var latest = LATEST.matcher(script);
+    if (latest.matches()) {
+      return views.chunks(storage.chunks().stream().sorted(Comparator.comparing(Chunk::lastUpdated).reversed())
+          .limit(Integer.parseInt(latest.group(1))).toList());
     }
     var elsewhere = ELSEWHERE.matcher(script);
     if (elsewhere.matches()) {

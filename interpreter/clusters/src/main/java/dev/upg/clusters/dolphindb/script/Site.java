@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class Site {
   private final Supplier<String> licensedVersion;
   /** The nodes that have loaded another license file, which allows any version. */
   private final Set<Member> relicensed = new HashSet<>();
+  private final Map<Member, List<String>> plugins = new HashMap<>();
 
   /** @param servers the {@code server} folder of each node's host */
   public Site(Function<Member, Path> servers, Clock clock, Supplier<String> licensedVersion) {
@@ -86,9 +88,27 @@ public final class Site {
     }
   }
 
-  /** The plug-in of the node's host, as its descriptor has it: name, library, version. */
-  List<String> plugin(Member member) {
-    return List.of(lines(servers.apply(member).resolve("plugins").resolve(DESCRIPTOR)).getFirst().split(","));
+  /** Loads the plugin at a node's start, if {@code preloadModules} is set. Returns why that fails, which keeps the node from starting. */
+  public Optional<String> preload(Member member, String version) {
+    plugins.remove(member);
+    if (setting(member, "preloadModules").isEmpty()) {
+      return Optional.empty();
+    }
+    var descriptor = servers.apply(member).resolve(setting(member, "pluginDir").orElse("plugins")).resolve(DESCRIPTOR);
+    if (!Files.exists(descriptor)) {
+      return Optional.of("Can't preload a plugin: " + descriptor + " doesn't exist");
+    }
+    var plugin = List.of(lines(descriptor).getFirst().split(",", -1));
+    if (Versions.atLeast(version, "2.00.9") && !version.replace(' ', '.').startsWith(plugin.getLast() + ".")) {
+      return Optional.of("Can't preload a plugin: " + descriptor + " is for another version");
+    }
+    plugins.put(member, plugin);
+    return Optional.empty();
+  }
+
+  /** The plugin that the node has loaded: name, library, version. */
+  Optional<List<String>> plugin(Member member) {
+    return Optional.ofNullable(plugins.get(member));
   }
 
   Map<String, Object> license(Member member) {
