@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.upg.Gate;
 import dev.upg.run.store.postgres.PostgresServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,16 @@ import org.junit.jupiter.api.Test;
 final class RollbackChainTest extends WithUpgradedStore {
   private String upgrade(String options) {
     return runName(upg(0, session, UPGRADE.replace("2.0", options)));
+  }
+
+  @Test
+  void theSummaryNamesTheRunOfEachMeasurement() throws IOException {
+    var module = root.resolve("kv.upg");
+    Files.writeString(module,
+        Files.readString(module).replace("if up(node) {", "report.longest(\"pause\", node.name, 2s); if up(node) {"));
+    store.touch("kv-1/broken-2.0");
+    var run = runName(upg(3, session, UPGRADE));
+    assertEnds(session.run("rollback", "--yes"), 0, "longest pause in run " + run + " ", "longest pause in this rollback");
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /** Module {@code list}. */
 final class ListNatives {
@@ -37,6 +38,8 @@ final class ListNatives {
     natives.put("list.sort_by", ListNatives::sortBy);
     natives.put("list.group_by", ListNatives::groupBy);
     natives.put("list.distinct", call -> new Value.Items(List.copyOf(new LinkedHashSet<>(call.list(0)))));
+    natives.put("openmldb._range",
+        call -> new Value.Items(LongStream.range(0, call.integer(0)).<Value>mapToObj(Value.Int::new).toList()));
     natives.put("list.join", call -> Value
         .text(call.list(0).stream().map(Value::show).collect(Collectors.joining(call.text(1)))));
   }

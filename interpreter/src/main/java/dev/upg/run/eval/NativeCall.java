@@ -182,9 +182,9 @@ public final class NativeCall {
 
   /** The run's name, or {@code RUN} without a journal. It is noted, so that retracing the journal gets it too. */
   public String runName() {
-    var process = frame.ledger().recording().name();
+    var name = frame.ledger().recording().runName();
     return noted("run").map(Notes.Note::value)
-        .orElseGet(() -> first("run", process.isEmpty() ? "RUN" : process.replaceFirst("-\\d+$", "")));
+        .orElseGet(() -> first("run", name.isEmpty() ? "RUN" : name));
   }
 
   /** Whether {@code upg rollback} has started this run. */

@@ -63,7 +63,8 @@ record Audit(RunServices run, Bound bound, Questions questions) {
     Caveats.edits(state.edited()).forEach(
         edit -> reporter.report(now -> new RunEvent.Edited(now, edit.nodes(), edit.where(), edit.was(), edit.now())));
     state.remarks().forEach(one -> reporter.report(now -> new RunEvent.Remarked(now, one.title(), one.text())));
-    state.longest().forEach(
-        one -> reporter.report(now -> new RunEvent.Measured(now, one.name(), one.title(), one.total(), one.parts())));
+    var label = bound.undone().isPresent() ? " in this rollback" : "";
+    state.longest().forEach(one -> reporter
+        .report(now -> new RunEvent.Measured(now, one.name(), one.title() + label, one.total(), one.parts())));
   }
 }

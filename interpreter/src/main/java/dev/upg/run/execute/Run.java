@@ -186,16 +186,11 @@ public final class Run implements Stoppable {
   /** Restores what the run that was rolled back still has set, under this run's lock and on its screen. */
   private void close(RolledBackRun earlier) {
     failure.refuseWith(Optional.empty());
-    EventListener work = event -> {
-      if (isOfRestoring(event)) {
-        reporter.report(now -> event);
-      }
-    };
     try {
       earlier.close((bound, journal) -> {
         var abort = new Run(new Program(bound, program.natives()),
             new Cluster(cluster.connector(), cluster.permission(), cluster.practice(), Optional.empty()), clock,
-            reporter.to(work), operator, journal, Schedule.none());
+            reporter.to(event -> forward(event, journal.runName())), operator, journal, Schedule.none());
         otherSecrets.forEach(abort::mask);
         return abort;
       }).ifPresent(cause -> {
@@ -210,13 +205,24 @@ public final class Run implements Stoppable {
     ledger.keep(now -> new Moment.Closed(now));
   }
 
+  /** Reports an event from the abort of the run that this one has rolled back. */
+  private void forward(RunEvent event, String earlier) {
+    if (event instanceof RunEvent.Measured measured) {
+      reporter.report(now -> new RunEvent.Measured(now, measured.name(), measured.title() + " in run " + earlier,
+          measured.total(), measured.parts()));
+    } else if (isOfRestoring(event)) {
+      reporter.report(now -> event);
+    }
+  }
+
   /** Whether an event is about the work of restoring, and not about the run as a whole. */
   public static boolean isOfRestoring(RunEvent event) {
     return switch (event) {
       case RunEvent.GivenUp node -> !node.notRestored().isEmpty();
       default -> !(event instanceof RunEvent.RunStarted || event instanceof RunEvent.RunResumed
           || event instanceof RunEvent.RunEnded || event instanceof RunEvent.Failed || event instanceof RunEvent.Decided
-          || event instanceof RunEvent.Edited || event instanceof RunEvent.Accepted);
+          || event instanceof RunEvent.Edited || event instanceof RunEvent.Accepted
+          || event instanceof RunEvent.Measured);
     };
   }
 

@@ -25,6 +25,11 @@ public record Recording(Journal journal, History history, String name, Instructi
     return new Recording(Journal.none(), History.none(), "", false);
   }
 
+  /** The name without the number of the process. */
+  public String runName() {
+    return name.replaceFirst("-\\d+$", "");
+  }
+
   public boolean aborting() {
     return instructions.aborting();
   }

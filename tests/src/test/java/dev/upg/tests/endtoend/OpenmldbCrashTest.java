@@ -10,6 +10,7 @@ import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -123,9 +124,10 @@ class OpenmldbCrashTest {
       night.cluster().crash("tablet-3");
       night.cluster().start("tablet-3");
       night.cluster().sleep(Duration.ofSeconds(30));
-      var recovery = advice(night.resume());
-      assertTrue(recovery.endsWith("--cmd=recoverdata"), recovery);
-      OpenmldbRun.shell(recovery);
+      var refusal = night.resume().message();
+      var advice = Pattern.compile("run (\\S+) with `(\\w+)=(\\w+)`").matcher(refusal);
+      assertTrue(advice.find() && !refusal.contains("recoverdata"), refusal);
+      night.assertRestored(night.cluster().run(advice.group(1), Map.of(advice.group(2), List.of(advice.group(3)))));
       night.startOver(Map.of());
       night.assertRestored(night.resume());
     }

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -33,11 +32,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(600)
 class OpenmldbFenceTest {
   private static final String AWAY = "move leaders away";
+  private static final Duration MAX_FENCE = Duration.ofSeconds(5);
 
   @Gate
   @Test
   void anUpgradeAndItsRollbackLoseNoWrite() throws Exception {
-    try (var run = new OpenmldbRun(Map.of())) {
+    // With the default, the number of fences would depend on this machine's speed.
+    try (var run = new OpenmldbRun(Map.of("max_fence", "10m"))) {
       var upgrade = run.resume();
       run.assertRestored(upgrade);
       run.assertNothingLost();
@@ -116,12 +117,14 @@ class OpenmldbFenceTest {
   /** The nameserver crashes after the first or the last change of a batch is queued. */
   @Gate
   @ParameterizedTest
-  @ValueSource(ints = {1, 4})
+  @ValueSource(ints = {1, 2})
   void aFenceThatANewNameserverLiftsIsReported(int queued) throws Exception {
     try (var run = inVirtualTime()) {
       var failed = run.resume(crashAfter(queued, run, false, "nameserver-1"));
       assertFalse(run.cluster().now().lost().isEmpty());
       assertTrue(failed.failure().title().contains("may be lost"), failed::toString);
+      assertTrue(failed.said().stream().anyMatch(line -> line.matches("fenced tablet-2 for at most 10\\.\\ds .*")),
+          failed.said()::toString);
       run.assertSettingsRestored();
       run.cluster().start("nameserver-1");
       OpenmldbRun.rebuildAsAdvised(failed.message());
@@ -154,22 +157,54 @@ class OpenmldbFenceTest {
   @Timeout(3600)
   @ParameterizedTest
   @ValueSource(strings = {"writes-paused", "many-partitions"})
-  void aFenceTakesFiveRequestsAndFourForEachLeader(String fault) throws Exception {
+  void aFenceTakesSixRequestsAndFourForEachLeader(String fault) throws Exception {
     try (var run = inVirtualTime(fault)) {
       var upgrade = run.resume();
       run.assertRestored(upgrade);
       assertEquals(Map.of(), run.cluster().now().lost());
       var fences = Fence.of(upgrade);
-      assertEquals(fault.equals("many-partitions") ? 5 : 1,
-          fences.stream().filter(fence -> fence.node().equals("tablet-2")).count());
+      var sizes = fences.stream().filter(fence -> fence.node().equals("tablet-2"))
+          .map(fence -> fence.count("ChangeLeader")).toList();
+      assertEquals(fault.equals("many-partitions") ? List.of(2L, 6L, 8L, 10L) : List.of(2L, 2L),
+          sizes.stream().limit(4).toList());
       for (var fence : fences) {
-        assertTrue(fence.requests().size() <= 5 + 4 * fence.count("ChangeLeader"), fence::toString);
+        assertTrue(fence.took().compareTo(MAX_FENCE) <= 0, fence::toString);
+        assertTrue(fence.requests().size() <= 6 + 4 * fence.count("ChangeLeader"), fence::toString);
         assertEquals(0, fence.count("ShowTable"), fence::toString);
       }
       assertEquals(fences.size(), upgrade.said().stream().filter(line -> line.startsWith("fenced tablet-")).count());
       var longest = fences.stream().map(Fence::took).max(Duration::compareTo).orElseThrow();
       assertEquals(List.of(longest), upgrade.events().stream().filter(RunEvent.Measured.class::isInstance)
           .map(event -> ((RunEvent.Measured) event).total()).toList());
+    }
+  }
+
+  @Test
+  void aBusyClusterKeepsToMaxFenceAndItsHalfStoredRowsAreAnnounced() throws Exception {
+    try (var run = inVirtualTime("busy", "two-indexes")) {
+      var upgrade = run.resume();
+      run.assertRestored(upgrade);
+      run.assertNothingLost();
+      assertTrue(run.cluster().now().halfStored() > 0);
+      for (var fence : Fence.of(upgrade)) {
+        assertTrue(fence.took().compareTo(MAX_FENCE) <= 0, fence::toString);
+      }
+      var sent = upgrade.events().stream().filter(event -> sends(event, "ChangeLeader")).map(RunEvent::at).toList();
+      assertEquals(sent.get(0), sent.get(1));
+      assertTrue(upgrade.said().stream().anyMatch(note -> note.matches(".*half stored in demo_db.two,.*pause_writes.*")),
+          upgrade.said()::toString);
+    }
+  }
+
+  @Test
+  void changesThatOutlastMaxFenceKeepTheirFence() throws Exception {
+    try (var run = new OpenmldbRun(new OpenmldbUpgrade(Clock.virtual(Instant.now()), "busy"),
+        Map.of("allow_single_replica", true, "max_fence", "1s"))) {
+      var upgrade = run.resume();
+      run.assertRestored(upgrade);
+      run.assertNothingLost();
+      assertTrue(upgrade.said().stream().anyMatch(line -> line.endsWith("(over the limit of 1s): 2 leaders moved")),
+          upgrade.said()::toString);
     }
   }
 
@@ -212,6 +247,7 @@ class OpenmldbFenceTest {
       });
       assertEquals(outcome, upgrade.outcome(), upgrade::toString);
       assertEquals(0, Fence.of(upgrade).getFirst().count("ChangeLeader"));
+      assertTrue(upgrade.said().stream().anyMatch(line -> line.endsWith(": 0 leaders moved")), upgrade.said()::toString);
       run.assertAsBefore();
       run.assertNothingLost();
     }
@@ -222,14 +258,14 @@ class OpenmldbFenceTest {
   @ValueSource(strings = {AWAY, "move leaders back"})
   void aPartitionWithoutALeaderEndsTheRunWithItsRepair(String step) throws Exception {
     try (var run = inVirtualTime()) {
-      var queued = in(step, "ChangeLeader");
       var armed = new AtomicBoolean();
       var crashed = new AtomicBoolean();
+      var queued = in(step, "ChangeLeader");
       var failed = run.resume(event -> {
         armed.compareAndSet(false, queued.test(event));
-        if (armed.get() && event instanceof RunEvent.CommandEnded && crashed.compareAndSet(false, true)) {
-          // The first change is then in its last task.
-          assertDoesNotThrow(() -> run.cluster().delayRun(Duration.ofSeconds(1)));
+        if (armed.get() && event instanceof RunEvent.WaitPolled && crashed.compareAndSet(false, true)) {
+          // A second after they were queued, the first change of each queue is in its last task.
+          assertDoesNotThrow(() -> run.cluster().delayRun(Duration.ofMillis(400)));
           run.cluster().crash("nameserver-1");
         }
         return false;
@@ -243,9 +279,11 @@ class OpenmldbFenceTest {
       run.cluster().start("nameserver-1");
       var leaders = Pattern.compile("which of \\[(\\S+), (\\S+)] last led").matcher(message);
       var repair = Pattern.compile("(?m)^ *(cd .*ENDPOINT.*)$").matcher(message);
-      assertTrue(leaders.find() && repair.find(), message);
       var old = Fence.of(failed).getLast().requests().getFirst();
-      OpenmldbRun.shell(repair.group(1).replace("ENDPOINT", leaders.group(old.contains(leaders.group(1)) ? 2 : 1)));
+      while (leaders.find()) {
+        assertTrue(repair.find(), message);
+        OpenmldbRun.shell(repair.group(1).replace("ENDPOINT", leaders.group(old.contains(leaders.group(1)) ? 2 : 1)));
+      }
       run.assertSettingsRestored();
       run.assertRestored(run.resume());
     }
@@ -259,11 +297,9 @@ class OpenmldbFenceTest {
 
   /** Crashes nameservers once this many leader changes are queued. */
   private static Predicate<RunEvent> crashAfter(int queued, OpenmldbRun run, boolean ctrlC, String... nameservers) {
-    var sent = new AtomicInteger();
-    var crashed = new AtomicBoolean();
+    var isDue = OpenmldbRun.queued(queued);
     return event -> {
-      sent.addAndGet(sends(event, "ChangeLeader") ? 1 : 0);
-      if (sent.get() == queued && event instanceof RunEvent.CommandEnded && crashed.compareAndSet(false, true)) {
+      if (isDue.test(event)) {
         List.of(nameservers).forEach(run.cluster()::crash);
         return ctrlC;
       }

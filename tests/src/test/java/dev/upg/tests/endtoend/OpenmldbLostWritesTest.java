@@ -36,7 +36,7 @@ class OpenmldbLostWritesTest {
   @Test
   void theRunItsResumeAndItsAbortKeepTheReplicas() throws Exception {
     try (var run = cluster(true)) {
-      var failed = run.resume(crashAfter(4, run));
+      var failed = run.resume(crashAfter(2, run));
       var kept = assertKept(run, failed);
       var reason = failed.events().stream().filter(RunEvent.Restoring.class::isInstance).findFirst().orElseThrow();
       assertTrue(reason.toString().contains("may be lost"), reason::toString);
@@ -76,7 +76,7 @@ class OpenmldbLostWritesTest {
   void aRetryKeepsTheReplicasUntilTheOperatorHasRebuiltThem() throws Exception {
     try (var run = cluster(true)) {
       var prompts = new AtomicInteger();
-      var ended = run.cluster().runAttended(Map.of("allow_single_replica", true), crashAfter(4, run), matter -> {
+      var ended = run.cluster().runAttended(Map.of("allow_single_replica", true), crashAfter(2, run), matter -> {
         if (prompts.get() == 2) {
           return FailurePolicy.Decision.STOP;
         }
@@ -116,7 +116,7 @@ class OpenmldbLostWritesTest {
   @Test
   void aLaterRunRefusesAndDoesNotAdviseARecovery() throws Exception {
     try (var run = cluster(true)) {
-      var kept = assertKept(run, run.resume(crashAfter(4, run)));
+      var kept = assertKept(run, run.resume(crashAfter(2, run)));
       run.cluster().start("nameserver-1");
       for (var playbook : List.of("check.upg", "upgrade.upg", "restart.upg", "rollback.upg", "rolling-upgrade.upg")) {
         var refused = run.cluster().run(playbook, playbook.equals("rollback.upg") ? OpenmldbJobsTest.BACK : Map.of());
@@ -130,7 +130,7 @@ class OpenmldbLostWritesTest {
   @Test
   void theNameserverIsRepairedWhileTheReplicasAreKept() throws Exception {
     try (var run = cluster(true)) {
-      var kept = assertKept(run, run.resume(crashAfter(4, run)));
+      var kept = assertKept(run, run.resume(crashAfter(2, run)));
 
       assertEquals(kept, assertKept(run, run.cluster().run("restart.upg", Map.of())));
       assertTrue(run.cluster().component("nameserver-1").running());
@@ -142,7 +142,7 @@ class OpenmldbLostWritesTest {
   @Test
   void aTabletWithLostWritesIsNotStartedBeforeTheyAreCopied() throws Exception {
     try (var run = cluster(true)) {
-      assertKept(run, run.resume(crashAfter(4, run)));
+      assertKept(run, run.resume(crashAfter(2, run)));
       run.cluster().start("nameserver-1");
       run.cluster().crash("tablet-2");
       run.cluster().sleep(Duration.ofMinutes(2));
@@ -165,7 +165,7 @@ class OpenmldbLostWritesTest {
   void aNewLeaderThatHasRestartedIsReloadedAndTheFormerOneIsKept() throws Exception {
     try (var run = new OpenmldbRun(new OpenmldbUpgrade(Clock.virtual(Instant.now()), "auto-failover-off"),
         Map.of("allow_single_replica", true))) {
-      assertKept(run, run.resume(crashAfter(4, run)));
+      assertKept(run, run.resume(crashAfter(2, run)));
       run.cluster().start("nameserver-1");
       for (var tablet : List.of("tablet-1", "tablet-3")) {
         run.cluster().crash(tablet);
@@ -187,20 +187,16 @@ class OpenmldbLostWritesTest {
   }
 
   private static void killUnderTheFence(OpenmldbRun run) throws IOException, InterruptedException {
-    var sent = new AtomicInteger();
-    run.killAt(event -> sent.addAndGet(sends(event, "ChangeLeader") ? 1 : 0) == 4
-        && event instanceof RunEvent.CommandEnded);
+    run.killAt(OpenmldbRun.queued(2));
     run.cluster().crash("nameserver-1");
     run.cluster().sleep(Duration.ofSeconds(30));
     run.cluster().start("nameserver-1");
   }
 
   private static Predicate<RunEvent> crashAfter(int queued, OpenmldbRun run) {
-    var sent = new AtomicInteger();
-    var crashed = new AtomicBoolean();
+    var isDue = OpenmldbRun.queued(queued);
     return event -> {
-      if (sent.addAndGet(sends(event, "ChangeLeader") ? 1 : 0) == queued && event instanceof RunEvent.CommandEnded
-          && !crashed.getAndSet(true)) {
+      if (isDue.test(event)) {
         assertDoesNotThrow(() -> run.cluster().crash("nameserver-1"));
       }
       return false;

@@ -17,6 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -87,13 +89,15 @@ final class OpenmldbRun implements AutoCloseable {
   /** Runs until an event and sends nothing more, as after {@code kill -9}: every later request is reported first, and that throws. */
   void killAt(Predicate<RunEvent> point) {
     var left = new AtomicReference<ListJournal>();
-    assertThrows(ThreadKilled.class, () -> resume(event -> {
+    var thrown = assertThrows(Throwable.class, () -> resume(event -> {
       if (left.get() != null || point.test(event)) {
         left.compareAndSet(null, new ListJournal(journal.entries()));
         throw new ThreadKilled();
       }
       return false;
     }));
+    // A batch wraps the errors of its threads.
+    assertTrue(thrown instanceof ThreadKilled || thrown.getCause() instanceof ThreadKilled, thrown::toString);
     journal = left.get();
   }
 
@@ -142,6 +146,19 @@ final class OpenmldbRun implements AutoCloseable {
 
   static boolean sends(RunEvent event, String text) {
     return event instanceof RunEvent.CommandStarted command && command.changes() && command.text().contains(text);
+  }
+
+  /** Is true once: when the nameserver has responded to this many leader changes. */
+  static Predicate<RunEvent> queued(int count) {
+    Set<Object> sent = ConcurrentHashMap.newKeySet();
+    var answered = new AtomicInteger();
+    return event -> {
+      if (event instanceof RunEvent.CommandStarted request && sends(event, "ChangeLeader")) {
+        sent.add(request.id());
+      }
+      return event instanceof RunEvent.CommandEnded ended && sent.remove(ended.id())
+          && answered.incrementAndGet() == count;
+    };
   }
 
   void assertRestored(Upgrade.Result run) {

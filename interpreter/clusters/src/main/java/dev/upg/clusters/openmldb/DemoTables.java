@@ -43,11 +43,18 @@ final class DemoTables {
     return internal(11, "__PRE_AGG_DB", "pre_orders", 40, 90, 0, 8646, tablets.get(2) + "*", tablets.get(0));
   }
 
-  /** Each tablet leads every third partition, and follows the others. */
   static Table big(List<String> tablets) {
-    return new Table(12, "demo_db", "big", false, 3, 100, 0,
-        IntStream.range(0, 200).mapToObj(pid -> partition(12, pid, 10, 8646,
-            tablets.get(pid % 3) + "*", tablets.get((pid + 1) % 3), tablets.get((pid + 2) % 3))).toList());
+    return new Table(12, "demo_db", "big", false, 3, 100, 0, spread(12, 200, tablets));
+  }
+
+  static Table withTwoIndexes(List<String> tablets) {
+    return new Table(13, "demo_db", "two", false, 3, 100, 0, spread(13, 3, tablets), 2);
+  }
+
+  /** Each tablet leads every third partition, and follows the others. */
+  private static List<Partition> spread(int tid, int count, List<String> tablets) {
+    return IntStream.range(0, count).mapToObj(pid -> partition(tid, pid, 10, 8646,
+        tablets.get(pid % 3) + "*", tablets.get((pid + 1) % 3), tablets.get((pid + 2) % 3))).toList();
   }
 
   private static Table internal(int tid, String db, String name, long offset, long rowBytes, long overwritten,

@@ -62,6 +62,9 @@ final class Fault {
   static final FaultKind AGGREGATES_APART = ALL.add("aggregates-apart",
       "a pre-aggregation table isn't on the tablets of its base table", "");
   static final FaultKind MANY_PARTITIONS = ALL.add("many-partitions", "a table has 200 partitions", "");
+  static final FaultKind TWO_INDEXES = ALL.add("two-indexes",
+      "a table has two indexes, so a refused row can be half stored", "");
+  static final FaultKind BUSY = ALL.add("busy", "leader changes and their requests are slow", "");
 
   private Fault() {}
 

@@ -3,6 +3,7 @@ package dev.upg.clusters.openmldb;
 import dev.upg.clusters.hosted.ActiveFaults;
 import dev.upg.clusters.openmldb.model.Build;
 import dev.upg.clusters.openmldb.model.Component;
+import dev.upg.clusters.openmldb.model.Load;
 import dev.upg.clusters.openmldb.model.OpStatus;
 import dev.upg.clusters.openmldb.model.OpType;
 import dev.upg.clusters.openmldb.model.OpenmldbModel;
@@ -37,6 +38,9 @@ final class OpenmldbFaults {
     faults.argument(Fault.TIGHT_MEMORY).ifPresent(name -> tablet(model.server(name)).fill());
     if (faults.has(Fault.WRITES_PAUSED)) {
       model.pauseWrites();
+    }
+    if (faults.has(Fault.BUSY)) {
+      model.queue().load(Load.BUSY);
     }
     if (faults.has(Fault.RUNNING_JOB)) {
       model.runJob(model.now(), model.now().plus(LONG_JOB));

@@ -91,6 +91,9 @@ public record OpenmldbLayout(Build from, Build to) implements Layout {
     if (faults.has(Fault.MANY_PARTITIONS)) {
       tables.add(DemoTables.big(tablets));
     }
+    if (faults.has(Fault.TWO_INDEXES)) {
+      tables.add(DemoTables.withTwoIndexes(tablets));
+    }
     if (faults.has(Fault.AGGREGATES_APART)) {
       tables.add(DemoTables.aggregatesOfOrders(tablets));
     }

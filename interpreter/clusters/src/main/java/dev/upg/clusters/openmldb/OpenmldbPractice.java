@@ -167,7 +167,8 @@ public final class OpenmldbPractice extends HostedCluster {
       model.lostRows().forEach((id, rows) -> lost.put(name(id), rows));
       return new OpenmldbSnapshot(leader(), leaders, replicas, model.acknowledgedRows(),
           lost, tablets().flatMap(tablet -> tablet.copies().entrySet().stream())
-              .filter(copy -> copy.getValue().isDiverged()).map(copy -> name(copy.getKey())).toList());
+              .filter(copy -> copy.getValue().isDiverged()).map(copy -> name(copy.getKey())).toList(),
+          model.halfStoredRows());
     });
   }
 

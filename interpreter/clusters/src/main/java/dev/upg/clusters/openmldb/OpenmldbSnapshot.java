@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param acknowledged how many rows the application was told of
  * @param lost how many acknowledged rows are gone by {@code TABLE.PID}
  * @param diverged the partitions with a replica that has rows which its leader doesn't
+ * @param halfStored how many refused rows are in only some of their indexes
  */
 public record OpenmldbSnapshot(Optional<String> leader, Map<String, String> leaders, Map<String, Integer> replicas,
-    long acknowledged, Map<String, Long> lost, List<String> diverged) {}
+    long acknowledged, Map<String, Long> lost, List<String> diverged, long halfStored) {}

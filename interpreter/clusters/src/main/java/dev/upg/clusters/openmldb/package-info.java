@@ -26,6 +26,7 @@
  * long a partition had none that serves, and how many acknowledged rows are gone. A leader change loses a write
  * unless {@code SetMode} has fenced the tablet, and with a named candidate it leaves that write on the other follower. That the nameserver resets
  * the mode, and the answer of {@code GetBulkLoadInfo}, are from the source.
+ * <li>A row with two indexes, which a fence leaves half stored. A tablet's {@code TruncateTable}, which ignores the fence; only its own status shows that.
  * </ul>
  *
  * <h2>What isn't</h2>

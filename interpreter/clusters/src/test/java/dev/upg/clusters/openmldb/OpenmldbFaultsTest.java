@@ -57,7 +57,7 @@ class OpenmldbFaultsTest {
     assertEquals("Unknown fault `foo`; the practice OpenMLDB cluster has: op-fails, op-hangs, returns-empty, "
         + "never-registers, never-starts, old-version, slow-load, lags, makes-snapshots, tablet-dies, "
         + "nameserver-failover, stale-pid, mon, mon-revives, auto-failover-off, old-failure, corrupt-package, tight-memory, "
-        + "shared-home, running-job, writes-paused, ops-fail, aggregates-apart, many-partitions",
+        + "shared-home, running-job, writes-paused, ops-fail, aggregates-apart, many-partitions, two-indexes, busy",
         refusal("foo"));
     assertEquals(
         "Invalid value `tablet-4` for the fault `returns-empty`: expected one of tablet-1, tablet-2, tablet-3; "

@@ -37,6 +37,7 @@ public final class ComponentPort implements AutoCloseable {
           headers.containsKey("Authorization"), Optional.ofNullable(headers.getFirst("Content-Type")).orElse(""),
           Optional.ofNullable(headers.getFirst("User-Agent")).orElse(""),
           new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+      pages.delay(call);
       var reply = pages.answer(call);
       if (reply.equals(Reply.SILENCE)) {
         closing.await();

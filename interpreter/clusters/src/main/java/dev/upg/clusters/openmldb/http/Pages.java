@@ -30,6 +30,11 @@ abstract class Pages {
     };
   }
 
+  /** Waits for as long as this request takes. */
+  void delay(Call call) throws InterruptedException {
+    cluster.clock().sleepAtWork(model.queue().load().latency(call.path()));
+  }
+
   Reply answer(Call call) {
     synchronized (model) {
       model.advanceTo(cluster.clock().now());

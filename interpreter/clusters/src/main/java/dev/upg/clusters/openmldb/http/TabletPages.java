@@ -33,6 +33,12 @@ final class TabletPages extends Pages {
             .orElseThrow(TabletPages::noTable).lead(false);
         yield Reply.ok();
       }
+      // It doesn't check the mode.
+      case "TruncateTable" -> {
+        tablet.copy(new PartitionId(body.path("tid").asInt(), body.path("pid").asInt()))
+            .orElseThrow(TabletPages::noTable).truncate();
+        yield Reply.ok();
+      }
       case "LoadTable" -> {
         var meta = body.path("table_meta");
         model.loadTable(component.endpoint(), new PartitionId(meta.path("tid").asInt(), meta.path("pid").asInt()),
@@ -61,8 +67,8 @@ final class TabletPages extends Pages {
 
   private ObjectNode json(PartitionId id, Copy copy) {
     var table = model.table(id);
-    long rows = table.rows(copy.offset());
-    long bytes = table.memory(copy.offset());
+    long rows = table.rows(copy.entries());
+    long bytes = table.memory(copy.entries());
     var one = Reply.object().put("tid", id.tid()).put("pid", id.pid()).put("offset", copy.offset())
         .put("mode", copy.isLeader() ? "kTableLeader" : "kTableFollower").put("state", copy.state(model.now()));
     if (table.onDisk()) {

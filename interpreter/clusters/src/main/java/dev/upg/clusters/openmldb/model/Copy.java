@@ -8,6 +8,7 @@ import java.util.TreeSet;
 public final class Copy {
   private boolean leader;
   private long offset;
+  private long truncatedAt;
   private final Instant loadedAt;
   private boolean diverged;
   private boolean snapshotPaused;
@@ -49,6 +50,16 @@ public final class Copy {
 
   public long offset() {
     return offset;
+  }
+
+  /** Drops the rows and keeps the offset. */
+  public void truncate() {
+    truncatedAt = offset;
+  }
+
+  /** Returns the number of entries since it was last truncated. */
+  public long entries() {
+    return offset - truncatedAt;
   }
 
   public boolean isLoaded(Instant now) {

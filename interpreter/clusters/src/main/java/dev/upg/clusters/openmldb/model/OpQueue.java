@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The nameserver's operations: two run at once, those of a partition one after the other
+ * The nameserver's operations: two queues, by {@code pid % 2}, each of which runs one at a time
  * ({@code name_server_task_concurrency} of 2). What follows on an operation comes right behind it.
  */
 public final class OpQueue {
@@ -22,6 +22,7 @@ public final class OpQueue {
   private final Set<Op> following = new HashSet<>();
   private final OpWork work;
   private int nextId;
+  private volatile Load load = Load.IDLE;
   private final List<OpType> failing = new ArrayList<>();
   private Optional<OpType> hanging = Optional.empty();
   private Optional<Op> hung = Optional.empty();
@@ -94,7 +95,7 @@ public final class OpQueue {
       return;
     }
     var task = op.currentTask();
-    if (!op.step(step, work.extra(op))) {
+    if (!op.step(load.progress(op.type(), step), work.extra(op))) {
       return;
     }
     if (failing.remove(op.type()) || !work.ended(op, task, now)) {
@@ -121,6 +122,14 @@ public final class OpQueue {
 
   List<Op> ops() {
     return List.copyOf(ops);
+  }
+
+  public Load load() {
+    return load;
+  }
+
+  public void load(Load next) {
+    load = next;
   }
 
   /** The next operation of this type fails at its first task. */

@@ -304,6 +304,10 @@ public final class OpenmldbModel extends Model<Role, Component> {
     return application.rows;
   }
 
+  public long halfStoredRows() {
+    return application.halfStored;
+  }
+
   public Map<PartitionId, Long> lostRows() {
     return new HashMap<>(application.lost);
   }

@@ -11,9 +11,15 @@ import java.util.Optional;
  * @param overwritten how many of a partition's offsets aren't rows any more
  */
 public record Table(int tid, String db, String name, boolean onDisk, int replicaNum, long rowBytes, long overwritten,
-    List<Partition> partitions) {
+    List<Partition> partitions, int indexes) {
   public Table {
     partitions = List.copyOf(partitions);
+  }
+
+  /** With one index. */
+  public Table(int tid, String db, String name, boolean onDisk, int replicaNum, long rowBytes, long overwritten,
+      List<Partition> partitions) {
+    this(tid, db, name, onDisk, replicaNum, rowBytes, overwritten, partitions, 1);
   }
 
   public Optional<Partition> partition(int pid) {

@@ -28,6 +28,15 @@ class SampleRepliesTest {
         .answer(call);
   }
 
+  @Test
+  void aFencedTabletStillTruncates() {
+    var partition = "{\"tid\":7,\"pid\":1}";
+    ask("tablet-2", post("/TabletServer/SetMode", "{\"follower\":true}"));
+    ask("tablet-2", post("/TabletServer/TruncateTable", partition));
+    var status = ask("tablet-2", post("/TabletServer/GetTableStatus", partition)).body();
+    assertTrue(status.contains("\"record_cnt\":0,") && status.contains("\"offset\":49988,"), status);
+  }
+
   private static Call post(String path, String body) {
     return new Call("POST", path, "", true, "application/json", "curl/8", body);
   }
