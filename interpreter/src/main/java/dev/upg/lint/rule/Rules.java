@@ -38,6 +38,7 @@ public final class Rules {
           on -> on.each(Foreach.class, MissingGates::unknown)),
       warning(Code.VERSION_AS_TEXT, VersionAsText::listen),
       warning(Code.MISSING_CHECK, on -> on.each(SourceUnit.Playbook.class, MissingCheck::playbook)),
+      warning(Code.LINE_ANCHOR, on -> on.each(Expression.Binary.class, LineAnchor::comparison)),
 
       warning(Code.MISSED_UNDO, MissedUndo::listen),
       warning(Code.SCOPE_ENDS_EARLY, on -> on.each(Statement.With.class, ScopesWhileDown::endsEarly)
