@@ -66,7 +66,7 @@ class OpenmldbJobsTest {
     try (var cluster = new OpenmldbUpgrade("shared-home")) {
       cluster.editInventory(" endpoint=\\S+", "");
       cluster.editInventory("(?m)^(apiserver-1|taskmanager-1) ", "nameserver-2 ");
-      assertFails(cluster.run("rollback.upg", Map.of("version", "0.8.4", "archive", "")), "has no earlier version in");
+      assertFails(cluster.run("rollback.upg", Map.of("version", "0.8.4", "archive", "")), "has no backup of 0.8.4");
       assertFails(cluster.run("rollback.upg", Map.of()), "runs 0.8.5, which is older than 0.9.2");
       assertSucceeds(
           cluster.run("upgrade.upg", Map.of("components", List.of("apiserver", "taskmanager"), "spark", "")));
