@@ -51,6 +51,8 @@ final class CoreNatives {
     natives.put("report.remark", call -> call.recordOnce(new Moment.Remark(call.now(), line(call, 0), line(call, 1))));
     natives.put("report.longest",
         call -> call.recordOnce(new Moment.Measured(call.now(), line(call, 0), line(call, 1), call.duration(2))));
+    natives.put("report.longest_with", call -> call.recordOnce(
+        new Moment.Measured(call.now(), line(call, 0), line(call, 1), call.duration(2), Optional.of(line(call, 3)))));
     natives.put("report.revision", CoreNatives::reportVersion);
     natives.put("alertmanager._block_has_completed", call -> Value.bool(call.blockHasCompleted()));
     natives.put("openmldb._block_has_completed", call -> Value.bool(call.blockHasCompleted()));

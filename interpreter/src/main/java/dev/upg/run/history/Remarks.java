@@ -16,10 +16,10 @@ final class Remarks {
   void apply(Entry entry) {
     if (entry instanceof Moment.Remark(var at, var title, var text)) {
       remarks.add(new RunEvent.Remarked(at, title, text));
-    } else if (entry instanceof Moment.Measured(var at, var title, var where, var took)) {
+    } else if (entry instanceof Moment.Measured(var at, var title, var where, var took, var detail)) {
+      var shown = "longest " + title + detail.map(text -> " (" + text + ")").orElse("");
       longest.merge(title,
-          new RunEvent.Measured(at, "longest-" + title.replace(' ', '-'), "longest " + title, took,
-              Map.of(where, took)),
+          new RunEvent.Measured(at, "longest-" + title.replace(' ', '-'), shown, took, Map.of(where, took)),
           (known, next) -> known.total().compareTo(took) < 0 ? next : known);
     }
   }

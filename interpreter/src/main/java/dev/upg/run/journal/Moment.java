@@ -164,7 +164,11 @@ public sealed interface Moment extends Entry.Unplaced {
   }
 
   /** A time from {@code report.longest}. The summary shows the longest for each title. */
-  record Measured(Instant at, String title, String where, Duration took) implements Once {
+  record Measured(Instant at, String title, String where, Duration took, Optional<String> detail) implements Once {
+    public Measured(Instant at, String title, String where, Duration took) {
+      this(at, title, where, took, Optional.empty());
+    }
+
     @Override
     public List<Object> subject() {
       return List.of(title, where, took);
