@@ -174,8 +174,11 @@ class OpenmldbFenceTest {
       }
       assertEquals(fences.size(), upgrade.said().stream().filter(line -> line.startsWith("fenced tablet-")).count());
       var longest = fences.stream().map(Fence::took).max(Duration::compareTo).orElseThrow();
-      assertEquals(List.of(longest), upgrade.events().stream().filter(RunEvent.Measured.class::isInstance)
-          .map(event -> ((RunEvent.Measured) event).total()).toList());
+      var measured = upgrade.events().stream().filter(RunEvent.Measured.class::isInstance)
+          .map(RunEvent.Measured.class::cast).toList();
+      assertEquals(List.of(longest), measured.stream().map(RunEvent.Measured::total).toList());
+      assertTrue(measured.getFirst().title().matches("longest fence \\(\\d+ leaders moved\\)"), measured::toString);
+      assertTrue(measured.getFirst().parts().keySet().stream().allMatch(key -> key.matches("tablet-\\d")));
     }
   }
 

@@ -166,7 +166,7 @@ final class WorstCaseTest {
             "service.declares", "service._run_name", "service.was_left_down",
             "service._report_candidates", "service.is_guessed",
             "report._accept", "report._has_changed", "report._reason", "service._local_matches", "service._top_level",
-            "report.revision", "report.remark", "report.longest", "openmldb._block_has_completed", "openmldb._note",
+            "report.revision", "report.remark", "report.longest", "report.longest_with", "openmldb._block_has_completed", "openmldb._note",
             "openmldb._noted",
             "alertmanager._block_has_completed",
             "file._has_written", "file._is_private", "file._refuse",
