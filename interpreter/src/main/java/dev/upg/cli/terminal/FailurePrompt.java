@@ -2,8 +2,10 @@ package dev.upg.cli.terminal;
 
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.diagnostic.Names;
+import dev.upg.language.value.Value;
 import dev.upg.run.builtin.LocalFiles;
 import dev.upg.run.execute.FailurePolicy;
+import dev.upg.run.execute.StoppedServer;
 import dev.upg.run.history.WayBack;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -11,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Asks the person at the terminal what becomes of a statement that failed: retry, skip, shell, rollback or stop. Asked about is the innermost statement of the playbook
@@ -41,6 +45,11 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell s
       if (answer.isEmpty()) {
         return Decision.STOP;
       }
+      var named = shellNodes(matter).filter(node -> answer.get().equalsIgnoreCase("shell " + node.name())).findFirst();
+      if (named.isPresent()) {
+        shell.open(named.get());
+        continue;
+      }
       var meant = words.stream().filter(word -> !answer.get().isEmpty() && word.startsWith(answer.get())).toList();
       if (meant.size() != 1) {
         tell.accept(meant.isEmpty()
@@ -68,7 +77,7 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell s
           rollBack.run();
           return Decision.STOP;
         }
-        case "shell" -> shell.open(matter.node().orElseThrow());
+        case "shell" -> shell.open(shellNodes(matter).findFirst().orElseThrow());
         default -> {
           return Decision.STOP;
         }
@@ -89,7 +98,12 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell s
     if (matter.canSkip()) {
       menu.put("skip", "skip and continue (asks for a reason)");
     }
-    matter.node().ifPresent(node -> menu.put("shell", "open a shell on " + node.name() + ", then return here"));
+    var names = shellNodes(matter).map(Value.NodeRef::name).distinct().toList();
+    if (!names.isEmpty()) {
+      var others = names.stream().skip(1).map(name -> "`shell " + name + "`").collect(Collectors.joining(" or "));
+      menu.put("shell", "open a shell on " + names.getFirst() + ", then return here"
+          + (others.isEmpty() ? "" : "; or type " + others));
+    }
     matter.node().filter(node -> matter.canGiveUp()).ifPresent(node -> menu.put("give-up",
         "continue without " + node.name() + ", which is dead for good (asks for a reason)"));
     matter.wayBack().filter(way -> way.obstacle().isEmpty()).ifPresent(
@@ -100,7 +114,13 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell s
     return menu;
   }
 
+  /** Where a shell can be opened. The first is the default. */
+  private static Stream<Value.NodeRef> shellNodes(Matter matter) {
+    return Stream.concat(matter.node().stream(), matter.stopped().stream().map(StoppedServer::node));
+  }
+
   private void explain(Matter matter, Map<String, String> menu) {
+    matter.stopped().forEach(server -> server.message().lines().map(Cells::visible).forEach(tell));
     tell.accept(matter.mayBeDown().isEmpty() ? "" : Cells.oneLine(Names.of(matter.mayBeDown())) + " may be down.");
     menu.forEach((word, effect) -> {
       boolean fits = word.length() < COLUMN;

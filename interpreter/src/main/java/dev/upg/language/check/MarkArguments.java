@@ -27,8 +27,8 @@ record MarkArguments(CheckedFunction function, Marks written) {
 
   private static Form form(Mark.Kind kind) {
     return switch (kind) {
-      case DISRUPTS, STARTS, DRAINS, PREPARES, FINALIZES, DESTROYS, CLUSTER, HARMFUL, DUE, SHARDED, DOWN, STATUS, ADDED,
-          INTERNAL ->
+      case DISRUPTS, STARTS, DRAINS, PREPARES, FINALIZES, DESTROYS, CLUSTER, HARMFUL, DUE, SHARDED, DOWN, STOPPED,
+          STATUS, ADDED, INTERNAL ->
         new Form("", 0, 0, Type.TEXT, Type.TEXT);
       case INTERLOCK -> new Form(" [PROBE[, PROBE]]", 0, 2, Type.CHECK, Type.CHECK);
       case ROLLBACK -> new Form(" PLAYBOOK", 0, MANY, Type.TEXT, Type.TEXT);
@@ -77,12 +77,8 @@ record MarkArguments(CheckedFunction function, Marks written) {
       case HARMFUL -> unless(function.declaration() instanceof Declaration.Scope scope && !scope.staysOnFailure(),
           "needs a scope without `leave on failure skip`");
       case CURRENT -> unless(function.declaration() instanceof Declaration.Scope, "needs a scope");
-      case STATUS -> unless(function.signature().kind() == Signature.Kind.PROBE
-          && function.declaration() instanceof Declaration.Function declared && declared.body().isPresent()
-          && function.module().uses().values().stream().filter(used -> used.isLibrary() && used.name().equals("report"))
-              .flatMap(report -> report.function("Status").stream())
-              .anyMatch(status -> status.signature().result().equals(function.signature().result())),
-          "needs a probe that returns a `report.Status`");
+      case STATUS -> unless(isProbeWithResultOf("Status"), "needs a probe that returns a `report.Status`");
+      case STOPPED -> unless(isProbeWithResultOf("unhealthy"), "needs a probe that returns a `list<report.Finding>`");
       case DOWN -> unless(function.signature().kind() == Signature.Kind.PROBE
           && function.declaration() instanceof Declaration.Function declared && declared.body().isPresent()
           && function.signature().result() == Simple.BOOL
@@ -92,6 +88,15 @@ record MarkArguments(CheckedFunction function, Marks written) {
       case ROLLBACK -> Optional.of("belongs above `playbook`");
       default -> Optional.empty();
     };
+  }
+
+  /** Whether it is a probe with a body, and returns the same type as this function of module {@code report}. */
+  private boolean isProbeWithResultOf(String name) {
+    return function.signature().kind() == Signature.Kind.PROBE
+        && function.declaration() instanceof Declaration.Function declared && declared.body().isPresent()
+        && function.module().uses().values().stream().filter(used -> used.isLibrary() && used.name().equals("report"))
+            .flatMap(report -> report.function(name).stream())
+            .anyMatch(model -> model.signature().result().equals(function.signature().result()));
   }
 
   private Optional<String> problem(Type type, String word) {

@@ -66,7 +66,7 @@ public record Marks(List<Mark> all, List<Mistake> mistakes) {
 
   /** Whether upg itself calls the function at the end of a run. */
   public boolean isCalledAtEnd() {
-    return has(Mark.Kind.STATUS) || has(Mark.Kind.DOWN);
+    return has(Mark.Kind.STATUS) || has(Mark.Kind.DOWN) || has(Mark.Kind.STOPPED);
   }
 
   public boolean isClusterGate() {

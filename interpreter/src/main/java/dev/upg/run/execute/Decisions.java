@@ -46,13 +46,16 @@ final class Decisions {
   private final Program program;
   private final Questions questions;
   private final Supplier<Optional<FailurePolicy>> policy;
+  private final Supplier<List<StoppedServer>> stopped;
 
-  Decisions(RunServices run, Program program, Questions questions, Supplier<Optional<FailurePolicy>> policy) {
+  Decisions(RunServices run, Program program, Questions questions, Supplier<Optional<FailurePolicy>> policy,
+      Supplier<List<StoppedServer>> stopped) {
     this.run = run;
     this.ledger = run.ledger();
     this.program = program;
     this.questions = questions;
     this.policy = policy;
+    this.stopped = stopped;
   }
 
   Optional<Value> run(Statement statement, Frame frame, Supplier<Optional<Value>> once) {
@@ -130,7 +133,8 @@ final class Decisions {
     var matter = new FailurePolicy.Matter(diagnostic, known, canSkip(statement) && !failure.isGuard(),
         known.map(program.bound()::address).filter(ledger.jobs()::isLost).isPresent(),
         ledger.recording().resumeOptions(), ledger.state().wayBack(),
-        ledger.state().mayBeDown().stream().filter(name -> !ledger.isGivenUp(name)).toList(), ledger.state().files());
+        ledger.state().mayBeDown().stream().filter(name -> !ledger.isGivenUp(name)).toList(), ledger.state().files(),
+        stopped.get());
     var decision = askPolicy(matter, frame.node());
     var shown = Lines.oneLine(statement.span().text());
     Consumer<RunEvent.Decision> report = choice -> run.reporter()

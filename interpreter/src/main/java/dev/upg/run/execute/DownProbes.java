@@ -25,6 +25,7 @@ final class DownProbes {
   private final Map<String, HealthCheck> stopped = new ConcurrentHashMap<>();
   private final Map<String, StatusProbe> statuses = new ConcurrentHashMap<>();
   private final Map<String, Turn> turns = new ConcurrentHashMap<>();
+  private final Map<CheckedFunction, BoundProbe> stoppedProbes = new ConcurrentHashMap<>();
 
   private record Turn(Foreach loop, Frame inside) {}
 
@@ -58,11 +59,13 @@ final class DownProbes {
     }
   }
 
-  /** A function is called. In a node's turn, a call for that node supplies the arguments of its module's {@code @down} probe. */
+  /** A function is called. In a node's turn, a call for that node supplies the arguments of its module's {@code @down} probe, and any call those of {@code @stopped}. */
   void called(CheckedFunction function, List<Value> arguments, Frame frame) {
     if (frame.looks() || frame.node().isEmpty()) {
       return;
     }
+    BoundProbe.of(Mark.Kind.STOPPED, function.module(), function.signature().parameters(), arguments, frame)
+        .ifPresent(probe -> stoppedProbes.put(probe.function(), probe));
     var node = frame.node().get();
     BoundProbe.of(Mark.Kind.DOWN, function.module(), function.signature().parameters(), arguments, frame)
         .filter(probe -> probe.arguments().values().stream()
@@ -79,6 +82,11 @@ final class DownProbes {
   /** The {@code @status} probe of the library's module that has the node's {@code @down} probe. */
   Optional<StatusProbe> status(String node) {
     return Optional.ofNullable(statuses.get(node));
+  }
+
+  /** A new call of each module's {@code @stopped} probe. */
+  List<StoppedProbe> stoppedProbes() {
+    return stoppedProbes.values().stream().map(StoppedProbe::new).toList();
   }
 
   void turn(Foreach loop, Frame inside) {

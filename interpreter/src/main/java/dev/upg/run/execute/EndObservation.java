@@ -7,6 +7,7 @@ import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.RunEvent.Outcome;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Chooses what is probed once a run has ended: the cluster's status, or its health. */
@@ -47,9 +48,21 @@ final class EndObservation {
       check.reportFailing(gates.heldBefore(run.clock().now().minus(JUST_NOW)));
     } else if (cause.isPresent() && !failure.isRefused()) {
       // An operator who has interrupted the run is not kept waiting for more probes.
-      var recoveries = cause.get().code() == Code.INTERRUPTED ? FinalRecoveries.NONE : FinalRecoveries.of(run, gates);
-      check.checkCluster(gates, program.bound(), recoveries);
+      if (cause.get().code() == Code.INTERRUPTED) {
+        check.checkCluster(gates, program.bound(), FinalRecoveries.NONE, List.of());
+      } else {
+        check.checkCluster(gates, program.bound(), FinalRecoveries.of(run, gates), gates.downProbes().stoppedProbes());
+      }
     }
+  }
+
+  /** For the failure prompt, within the same limit. */
+  List<StoppedServer> stoppedServers() {
+    var probes = gates.downProbes().stoppedProbes();
+    if (limit.isEmpty() || probes.isEmpty()) {
+      return List.of();
+    }
+    return new FinalHealthCheck(run, limit.get(), program.atOnce()).findStopped(probes);
   }
 
   private Optional<StatusProbe> statusProbe(Frame frame) {

@@ -29,7 +29,8 @@ public interface FailurePolicy {
    * @param files the SHA-256 of each local file as the run has read it
    */
   record Matter(Diagnostic failure, Optional<Value.NodeRef> node, boolean canSkip, boolean canGiveUp,
-      String resumeOptions, Optional<WayBack> wayBack, List<String> mayBeDown, Map<String, String> files) {}
+      String resumeOptions, Optional<WayBack> wayBack, List<String> mayBeDown, Map<String, String> files,
+      List<StoppedServer> stopped) {}
 
   /** What was decided before anything failed; empty: somebody is asked. */
   default Optional<Decision> beforehand(Matter matter) {

@@ -18,6 +18,7 @@ import dev.upg.run.journal.Moment.Health.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,10 +69,13 @@ final class FinalHealthCheck {
   }
 
   /** Records the cluster's health, and the nodes that are down or up again. Without any check, there is nothing to record. */
-  void checkCluster(HealthGates gates, Bound bound, FinalRecoveries recoveries) {
+  void checkCluster(HealthGates gates, Bound bound, FinalRecoveries recoveries, List<StoppedProbe> stopped) {
     explainMissingStarts();
     var checks = gates.ofCluster();
-    var answers = askWithNodes(Stream.concat(checks.stream(), recoveries.probes().stream()).toList(), gates);
+    var answers = askWithNodes(Stream.concat(checks.stream(), recoveries.probes().stream()).toList(), stopped, gates);
+    for (var server : foundBy(stopped)) {
+      run.reporter().report(now -> new RunEvent.Said(now, Optional.empty(), server.message()));
+    }
     var health = ofCluster(checks, answers.ofCluster.subList(0, checks.size()), gates,
         bound.nodes().map(Value.NodeRef::name).distinct().toList());
     if (answers.outweighing(health).what == Kind.HEALTHY
@@ -82,6 +86,17 @@ final class FinalHealthCheck {
     if (!gates.isEmpty() || !answers.failing.isEmpty()) {
       record(answers.outweighing(health));
     }
+  }
+
+  /** Makes only these probes, and records nothing. */
+  List<StoppedServer> findStopped(List<StoppedProbe> probes) {
+    ask(List.copyOf(probes), false);
+    return foundBy(probes);
+  }
+
+  private List<StoppedServer> foundBy(List<StoppedProbe> probes) {
+    return probes.stream().flatMap(probe -> probe.servers(run).stream()).distinct()
+        .sorted(Comparator.comparing(StoppedServer::message)).toList();
   }
 
   private void explainMissingStarts() {
@@ -95,7 +110,7 @@ final class FinalHealthCheck {
   }
 
   /** Makes these checks, and beside them those of each node that the run has left unfinished or down. Records which of those fail. */
-  private Answers askWithNodes(List<HealthCheck> ofCluster, HealthGates gates) {
+  private Answers askWithNodes(List<HealthCheck> ofCluster, List<StoppedProbe> stopped, HealthGates gates) {
     var checks = new ArrayList<>(ofCluster);
     var owners = new ArrayList<String>();
     var open = new ArrayList<String>();
@@ -109,7 +124,7 @@ final class FinalHealthCheck {
         owners.addAll(Collections.nCopies(own.size(), node.name()));
       }
     }
-    var answers = ask(checks, true);
+    var answers = ask(Stream.concat(checks.stream(), stopped.stream()).toList(), true);
     var failing = new LinkedHashMap<String, String>();
     for (int i = ofCluster.size(); i < checks.size(); i++) {
       var node = owners.get(i - ofCluster.size());
@@ -151,7 +166,7 @@ final class FinalHealthCheck {
 
   /** Reports and records each server's version, and the cluster's health. */
   void observe(StatusProbe probe, HealthGates gates) {
-    var answers = askWithNodes(List.of(probe), gates);
+    var answers = askWithNodes(List.of(probe), List.of(), gates);
     var status = answers.ofCluster.getFirst();
     var answer = answers.outweighing(status);
     var versions = status.what == Kind.HEALTH_UNKNOWN ? Map.<String, String>of() : probe.versions();

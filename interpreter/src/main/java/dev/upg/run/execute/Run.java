@@ -91,7 +91,8 @@ public final class Run implements Stoppable {
     this.failure = new RunFailure(program.bound(), run, recording, cluster.practice().isEmpty(), permit, nodeFailures);
     this.observation = new EndObservation(program, run, gates, cluster.lastCheck());
     var executor = new Executor(program, run, questions, gates, new Loops(run, nodeFailures, pause, window),
-        () -> failure.mayBeRefused() ? operator.onFailure().filter(FailurePolicy::retries) : operator.onFailure());
+        () -> failure.mayBeRefused() ? operator.onFailure().filter(FailurePolicy::retries) : operator.onFailure(),
+        observation::stoppedServers);
     this.repeats = executor.repeatPolicy();
     this.context = new Context(program, run, new LiveEffects(run, permit::mayChange, gates::target), executor);
   }

@@ -103,13 +103,13 @@ final class PegasusAdviceTest extends PegasusAdvice {
   void aSlowServerIsWaitedForAgain() throws Exception {
     cluster = new Upgrade();
     // A process that looks like the server, but never responds.
-    var start = "cd bin; sh -c 'mkfifo ../hold; exec ../stuck/pegasus_server -app_list {role}' >/dev/null 2>&1 &";
+    var start = "echo >> attempts; cd bin; sh -c 'mkfifo ../hold; exec ../stuck/pegasus_server -app_list {role}' >/dev/null 2>&1 &";
     var stuck = Files.createDirectories(cluster.home(NODE).resolve("stuck")).resolve("pegasus_server");
     Files.writeString(stuck, "#!/bin/sh\nread -r line <../hold\n").toFile().setExecutable(true);
     var failed = fails(run("high-availability.upg", "--limit", NODE, "--set", "start_timeout=30s", "--set",
         "start_with=" + start), "its process is running but not responding");
     var again = fails(follow(failed, "Check its log, then run"), "its process is running but not responding");
-    assertEquals(1, Files.readAllLines(cluster.home(NODE).resolve("replica.starts")).size());
+    assertEquals(1, Files.readAllLines(cluster.home(NODE).resolve("attempts")).size());
     Files.writeString(cluster.home(NODE).resolve("hold"), "\n");
     cluster.start(NODE);
     succeeds(follow(again, "Check its log, then run"));

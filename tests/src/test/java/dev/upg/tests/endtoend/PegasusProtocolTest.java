@@ -1,15 +1,21 @@
 package dev.upg.tests.endtoend;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
 import dev.upg.Waiting;
+import dev.upg.cases.ListJournal;
+import dev.upg.practice.ClusterControl;
 import dev.upg.practice.PracticeShape;
 import dev.upg.run.event.RunEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -105,6 +111,99 @@ final class PegasusProtocolTest extends PegasusAdvice {
     cluster = new Upgrade();
     fails(run("simplified.upg", "--limit", "collector-1", "--set", "stop_with=true", "--set", "heal_timeout=41s"),
         "after 41s");
+  }
+
+  @Test
+  void onlyAStartThatReachesAliveCountsAndNoCountBlocksARollback() throws IOException {
+    cluster = Upgrade.ofJob("never-starts=" + NODE);
+    var starts = cluster.home(NODE).resolve("replica.starts");
+    fails(run("upgrade.upg", "--limit", NODE), "exited after it was started");
+    var again = fails(cluster.session(folder).run("resume"), "exited after it was started");
+    assertFalse(again.contains("To start it"), again);
+    assertFalse(Files.exists(starts));
+
+    Files.writeString(starts, (Instant.now().getEpochSecond() + "\n").repeat(4));
+    var seen = succeeds(cluster.session(folder).run("rollback", "--yes"));
+    assertTrue(seen.contains("has restarted often") && !seen.contains("migrate the primaries"), seen);
+    assertEquals(5, Files.readAllLines(starts).size());
+    assertTrue(cluster.now().healthy());
+  }
+
+  @Test
+  void aResumeSuspendsRepairOnlyOnceTheSecondServerHasRecovered() throws Exception {
+    cluster = Upgrade.ofJob();
+    var other = "replica-4";
+    var journal = new ListJournal();
+    Map<String, Object> settings = Map.of("heal_timeout", "40s");
+    cluster.run(settings, journal, event -> {
+      if (event instanceof RunEvent.StepStarted step && step.title().equals("close and flush the replicas")) {
+        cluster.crash(other);
+      }
+      return false;
+    }, NODE);
+    assertNotSuspended(cluster.run(settings, journal, NODE), "down or not responding: [replica-4]");
+
+    cluster.idle(Duration.ofSeconds(30));
+    cluster.control().inject(ClusterControl.SLOW, other);
+    cluster.start(other);
+    assertNotSuspended(cluster.run(settings, journal, NODE), "partitions lack a replica on another server");
+
+    cluster.control().heal(ClusterControl.SLOW, other);
+    var resumed = cluster.run(settings, journal, NODE);
+    assertEquals("2.5.0", cluster.now().node(NODE).version(), resumed::toString);
+    assertUpgraded(NODE);
+    assertFalse(cluster.now().stoppedWithReplicas().contains(NODE));
+  }
+
+  private static void assertNotSuspended(Upgrade.Result run, String reason) {
+    assertTrue(run.message().startsWith("repair was not suspended") && run.message().contains(reason), run::message);
+    assertFalse(run.changes().toString().contains("add_secondary_max_count_for_one_node 0"), run.changes()::toString);
+  }
+
+  @Test
+  void aSecondServerThatDiesIsStartedWithThePrintedCommand() throws Exception {
+    cluster = Upgrade.ofJob();
+    var kill = "command=" + cluster.home("replica-4") + "/run.sh stop replica";
+    var failed = fails(run("restart.upg", "--limit", NODE, "--set", kill), "another replica server failed");
+    sh(folder, quoted(failed,
+        "replica-4: replica server is not running. To start it, run there as " + System.getProperty("user.name") + ":"));
+    Waiting.until(() -> cluster.now().node("replica-4").running());
+    succeeds(cluster.session(folder).run("resume"));
+    assertTrue(cluster.now().healthy());
+  }
+
+  @Test
+  void aServerThatHangsInItsStartIsRolledBack() throws IOException {
+    cluster = new Upgrade(Upgrade.UPGRADE,
+        new PracticeShape(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(3)));
+    var hang = "command=mkfifo hold; sed -i 's|^begin$|read -r line <../hold|' bin/pegasus_server";
+    fails(run("upgrade.upg", "--limit", NODE, "--set", hang, "--set", "start_timeout=30s", "--set", "allow_freeze=true"),
+        "its process is running but not responding");
+    succeeds(cluster.session(folder).run("rollback", "--yes"));
+    assertEquals("2.4.0", cluster.now().node(NODE).version());
+    assertTrue(cluster.now().healthy());
+  }
+
+  @Test
+  void aRestartRepairsEachRoleBeforeItRefusesToStopTheOthers() throws IOException {
+    cluster = Upgrade.ofJob();
+    var down = List.of("meta-2", NODE, "collector-1");
+    down.forEach(cluster::crash);
+    Files.writeString(cluster.home("replica-3").resolve("replica.starts"),
+        (Instant.now().getEpochSecond() + "\n").repeat(4));
+    var seen = fails(run("restart.upg", "--set", "soak=10s", "--set", "pause_between=7s"),
+        "no running server was restarted(?s:.*)replica-3: was started 4 times");
+    assertTrue(seen.matches("(?s).*meta-2 +soak for 10s.*replica-2 +pause for 7s.*collector-1 +pause for 7s.*"), seen);
+    cluster.now().nodes().forEach(node -> assertEquals(down.contains(node.name()) ? 2 : 1, node.starts(), node.name()));
+    assertTrue(cluster.now().healthy());
+  }
+
+  @Test
+  void aRestartRepairsAClusterWithoutAMetaServer() throws IOException {
+    cluster = Upgrade.ofJob();
+    List.of("meta-1", "meta-2", "meta-3").forEach(cluster::crash);
+    succeeds(run("restart.upg", "--limit", "meta-1,meta-2,meta-3"));
+    assertTrue(cluster.now().healthy());
   }
 
   private Path inventory() {

@@ -42,6 +42,16 @@ final class PegasusServiceTest extends PegasusAdvice {
   }
 
   @Test
+  void theUnitOfAServerThatIsDownIsStoppedBeforeItsRepair() throws IOException {
+    cluster = new Upgrade(Upgrade.playbook("restart.upg"), PracticeShape.USUAL);
+    var systemd = units(NODE);
+    cluster.crash(NODE);
+    var run = cluster.run(Map.of(), NODE);
+    assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
+    assertEquals(List.of("stop pegasus@replica", "start pegasus@replica"), systemd.calls());
+  }
+
+  @Test
   void thePreflightRefusesUnitsThatCannotBeUsed() throws IOException {
     cluster = new Upgrade();
     var systemd = units("meta-2");

@@ -39,7 +39,7 @@ class CoverageTest {
       "_roll_back_config", "_kept", "kept_config", "kept_versions", "_keep_config", "forget_configs", "restore_config",
       "_problems_before_stop", "_partition_problems", "_replicas_on", "_is_repair_suspended",
       "_as_problems", "_recovery_problems", "_interval", "await_recovery", "_no_return", "_settings_of",
-      "_await_repaired",
+      "_await_repaired", "count_start", "_stop_unresponsive",
       "_stage_programs", "_staged_version", "_upload_config", "upload", "_stage", "placed_version", "start_process",
       "_still_runs", "try_release", "_check_program");
 
