@@ -117,6 +117,29 @@ final class FailureChoicesTest {
     assertEquals(Exit.STOPPED, shown("shell", "shell", "stop").code());
   }
 
+  @Test
+  void aShellOpensOnAnotherNodeWhoseServerHasStopped() throws IOException {
+    Files.writeString(folder.resolve("a.upg"), """
+        playbook "A"
+        use report
+        param folder: path
+        inventory { group web { nodes 2 } }
+
+        ## @stopped
+        probe stopped() -> list<report.Finding> {
+          return web.map(node -> report.Finding("not-running", node, "is not running", "Run `web start`"))
+        }
+
+        action restart(server: node) { remote server in folder "false" }
+
+        foreach node in web { restart(node) }
+        """);
+    var out = run("shell web-3", "shell web-2", "stop").out();
+    assertTrue(out.matches("(?s).*web-2: is not running. Run `web start`.*or type `shell web-2`.*Type retry.*"
+        + "The shell on web-2 exited.*web-2: is not running.*"), out);
+    assertEquals(-1, out.indexOf("web-1: is not running"), out);
+  }
+
   /** The playbook says itself what is to happen: nobody is asked. */
   @Test
   void unasked() throws IOException {
