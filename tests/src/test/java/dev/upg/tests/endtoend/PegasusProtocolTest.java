@@ -136,7 +136,7 @@ final class PegasusProtocolTest extends PegasusAdvice {
     var journal = new ListJournal();
     Map<String, Object> settings = Map.of("heal_timeout", "40s");
     cluster.run(settings, journal, event -> {
-      if (event instanceof RunEvent.StepStarted step && step.title().equals("close and flush the replicas")) {
+      if (event instanceof RunEvent.CommandStarted command && command.text().contains("record the start")) {
         cluster.crash(other);
       }
       return false;
