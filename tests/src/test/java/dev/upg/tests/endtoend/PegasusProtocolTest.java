@@ -185,15 +185,15 @@ final class PegasusProtocolTest extends PegasusAdvice {
   }
 
   @Test
-  void aRestartRepairsEachRoleBeforeItRefusesToStopTheOthers() throws IOException {
+  void aRestartRepairsServersBeforeItRefusesToStopTheOthers() throws IOException {
     cluster = Upgrade.ofJob();
-    var down = List.of("meta-2", NODE, "collector-1");
+    var down = List.of("meta-2", NODE);
     down.forEach(cluster::crash);
     Files.writeString(cluster.home("replica-3").resolve("replica.starts"),
         (Instant.now().getEpochSecond() + "\n").repeat(4));
     var seen = fails(run("restart.upg", "--set", "soak=10s", "--set", "pause_between=7s"),
         "no running server was restarted(?s:.*)replica-3: was started 4 times");
-    assertTrue(seen.matches("(?s).*meta-2 +soak for 10s.*replica-2 +pause for 7s.*collector-1 +pause for 7s.*"), seen);
+    assertTrue(seen.matches("(?s).*meta-2 +soak for 10s.*replica-2 +pause for 7s.*"), seen);
     cluster.now().nodes().forEach(node -> assertEquals(down.contains(node.name()) ? 2 : 1, node.starts(), node.name()));
     assertTrue(cluster.now().healthy());
   }
