@@ -28,7 +28,8 @@ final class RollbackChainTest extends WithUpgradedStore {
         Files.readString(module).replace("if up(node) {", "report.longest(\"pause\", node.name, 2s); if up(node) {"));
     store.touch("kv-1/broken-2.0");
     var run = runName(upg(3, session, UPGRADE));
-    assertEnds(session.run("rollback", "--yes"), 0, "longest pause in run " + run + " ", "longest pause in this rollback");
+    assertEnds(session.run("rollback", "--yes"), 0, "longest pause in run " + run + " ",
+        "longest pause in this rollback");
   }
 
   @Test

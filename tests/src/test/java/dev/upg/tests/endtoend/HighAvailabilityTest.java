@@ -170,7 +170,8 @@ class HighAvailabilityTest {
   @Test
   void settingsAreAsTheyWereBefore() {
     assertEquals(settings(upgrade.before()), settings(afterWhole));
-    assertEquals(List.of("cluster.restart_window(timing.assign_delay, rollout.limit)", "cluster.add_secondary_limit(100)"),
+    assertEquals(
+        List.of("cluster.restart_window(timing.assign_delay, rollout.limit)", "cluster.add_secondary_limit(100)"),
         whole.putBack().subList(3, 5));
     assertEquals("cluster.meta_level(\"steady\")", whole.putBack().getLast());
     assertEquals(6, whole.putBack().size());

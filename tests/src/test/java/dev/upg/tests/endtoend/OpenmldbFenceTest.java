@@ -194,7 +194,8 @@ class OpenmldbFenceTest {
       }
       var sent = upgrade.events().stream().filter(event -> sends(event, "ChangeLeader")).map(RunEvent::at).toList();
       assertEquals(sent.get(0), sent.get(1));
-      assertTrue(upgrade.said().stream().anyMatch(note -> note.matches(".*half stored in demo_db.two,.*pause_writes.*")),
+      assertTrue(
+          upgrade.said().stream().anyMatch(note -> note.matches(".*half stored in demo_db.two,.*pause_writes.*")),
           upgrade.said()::toString);
     }
   }
@@ -250,7 +251,8 @@ class OpenmldbFenceTest {
       });
       assertEquals(outcome, upgrade.outcome(), upgrade::toString);
       assertEquals(0, Fence.of(upgrade).getFirst().count("ChangeLeader"));
-      assertTrue(upgrade.said().stream().anyMatch(line -> line.endsWith(": 0 leaders moved")), upgrade.said()::toString);
+      assertTrue(upgrade.said().stream().anyMatch(line -> line.endsWith(": 0 leaders moved")),
+          upgrade.said()::toString);
       run.assertAsBefore();
       run.assertNothingLost();
     }

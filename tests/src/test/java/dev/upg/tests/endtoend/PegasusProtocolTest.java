@@ -166,7 +166,8 @@ final class PegasusProtocolTest extends PegasusAdvice {
     var kill = "command=" + cluster.home("replica-4") + "/run.sh stop replica";
     var failed = fails(run("restart.upg", "--limit", NODE, "--set", kill), "another replica server failed");
     sh(folder, quoted(failed,
-        "replica-4: replica server is not running. To start it, run there as " + System.getProperty("user.name") + ":"));
+        "replica-4: replica server is not running. To start it, run there as " + System.getProperty("user.name")
+            + ":"));
     Waiting.until(() -> cluster.now().node("replica-4").running());
     succeeds(cluster.session(folder).run("resume"));
     assertTrue(cluster.now().healthy());
@@ -177,7 +178,8 @@ final class PegasusProtocolTest extends PegasusAdvice {
     cluster = new Upgrade(Upgrade.UPGRADE,
         new PracticeShape(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(3)));
     var hang = "command=mkfifo hold; sed -i 's|^begin$|read -r line <../hold|' bin/pegasus_server";
-    fails(run("upgrade.upg", "--limit", NODE, "--set", hang, "--set", "start_timeout=30s", "--set", "allow_freeze=true"),
+    fails(
+        run("upgrade.upg", "--limit", NODE, "--set", hang, "--set", "start_timeout=30s", "--set", "allow_freeze=true"),
         "its process is running but not responding");
     succeeds(cluster.session(folder).run("rollback", "--yes"));
     assertEquals("2.4.0", cluster.now().node(NODE).version());

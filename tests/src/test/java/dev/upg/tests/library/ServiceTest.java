@@ -303,7 +303,8 @@ class ServiceTest {
         let parted = server.with(parts: [service.Part("bin"), service.Part("jobs")])
         let release = service.Release(version("2"), "%s")
         probe version_in(node: node, folder: path) -> version? { return (probe node in folder "cat version").stdout.version() }
-        """.formatted(folder.resolve("kv.tgz"));
+        """
+        .formatted(folder.resolve("kv.tgz"));
     var rollback = declarations + """
         let back = service.Release(version("1"), kind: "rollback")
         say "${parted.check_rollback(back, version("2"), folder -> version_in(host[0], folder), [], true).size()}"

@@ -21,7 +21,8 @@ class OpenmldbCoverageTest {
   private static final Set<String> RUN_END_TO_END = Set.of("leaders_away", "leaders_away_by_tool", "change", "due",
       "preflight", "versions", "prepare", "recover", "unrecovered", "verify", "conclude", "upgrade_to", "rollback_to",
       "restart_with", "await_health", "_job_is_down", "_job_settings", "_job_settings_of", "_check_next_start",
-      "_check_hosts", "_job_down", "_job_nodes", "_job_label", "_job_version", "_job_problems", "_job_findings", "_job_needs",
+      "_check_hosts", "_job_down", "_job_nodes", "_job_label", "_job_version", "_job_problems", "_job_findings",
+      "_job_needs",
       "_interval", "_job_processes", "_stage", "_stop_problems", "_stop", "_install", "_start", "_observe",
       "try_release", "_check_program", "component_of");
 

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 final class AdviceCoverageTest {
   private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
   private static final Set<String> TRIED = Set.of("upg resume", "upg resume --accept-changes", "upg resume --rerun",
-      "upg abort", "--limit ${node.name}", "compact.upg", "configuration.upg", "restart-meta-servers.upg", "scale-in.upg", "settings.upg",
+      "upg abort", "--limit ${node.name}", "compact.upg", "configuration.upg", "restart-meta-servers.upg",
+      "scale-in.upg", "settings.upg",
       "stopped", "finish", "flushed", "room", "live_percentage", "lower", "gone",
       "gone=${(cluster.gone + leaving).join(\",\")}", "stop_command", "start_command", "unit",
       "sudo systemctl stop pegasus-{role}",
