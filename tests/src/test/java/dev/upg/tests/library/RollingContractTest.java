@@ -98,6 +98,18 @@ class RollingContractTest extends ToyServers {
   }
 
   @Test
+  void aDeadServersStartCommandIsPrintedOnlyIfItIsSafe() throws IOException {
+    declare("probe manual_start_problems(node: Member) -> list<string> { return _read(node, \"hazard\").lines() }");
+    var hazard = Files.writeString(folder.resolve("c/hazard"), "it still leads");
+    var command = "`cd " + folder.resolve("c");
+    var result = upgrade("cd ../c; rm -f running; while [ -e /proc/$(cat pid)/exe ]; do sleep 0.05; done; false");
+    assertEnds(result, FAILED, "Don't start it yet: it still leads");
+    assertFalse(result.seen().contains(command), result.seen());
+    Files.delete(hazard);
+    assertEnds(session.run("resume"), FAILED, command);
+  }
+
+  @Test
   void theMembersMustAgreeOnWhoTheyAre() throws IOException {
     declare("probe members_seen_by(node: Member) -> list<string>? { return _read(node, \"peers\").words() }");
     Files.writeString(folder.resolve("a/peers"), "a b c");
