@@ -210,7 +210,7 @@ final class FailureChoicesTest {
   }
 
   private Session.Result shown(Session session, String name, String... arguments) {
-    var result = session.with("SHELL", "/bin/true").run(arguments);
+    var result = session.run(arguments);
     Golden.compare(EXPECTED.resolve(name + ".txt"), Scrubbed.text(result.shown(String.join(" ", arguments)), folder));
     return result;
   }

@@ -35,6 +35,8 @@ public final class Session {
     this.folder = folder;
     variables.put("TMPDIR", folder.toString());
     variables.put("UPG_LOCK_DIR", folder.toString());
+    // A real shell at the failure prompt would read the test runner's input, and never exit.
+    variables.put("SHELL", "/bin/true");
   }
 
   /** Deriving a run's key takes over a second of CPU time in each command. */
