@@ -104,6 +104,31 @@ final class SecondAttemptTest extends CommandsInFolder {
   }
 
   @Test
+  void theStatusGetsTheCompleteCluster() throws IOException {
+    write("hosts.ini", "[kv]\nkv-1 ansible_connection=local\n");
+    write("db.upg", """
+        module db
+        use report
+        record Cluster { name: string }
+        probe open() -> Cluster { return Cluster(_name(Cluster(""))) }
+        probe _name(cluster: Cluster) -> string { return cluster.name + "orders" }
+        action restart(cluster: Cluster, node: node) { remote node "test ${cluster.name} = other" }
+        ## @status
+        probe status(cluster: Cluster) -> report.Status { return report.Status([], ["no quorum in ${cluster.name}"]) }
+        """);
+    write("a.upg", """
+        playbook "A"
+        use "./db.upg" as db
+        inventory { group kv { nodes 1.. } }
+        let cluster = db.open()
+        foreach node in kv { db.restart(cluster, node) }
+        """);
+    assertEnds(run("run", "a.upg", "-i", "hosts.ini"), Exit.STOPPED);
+    var seen = run("abort").seen();
+    assertTrue(seen.contains("no quorum in orders"), seen);
+  }
+
+  @Test
   void aSavedPlanNamesAChangedScriptByItsTitle() throws IOException {
     write("target", "a");
     playbook("""

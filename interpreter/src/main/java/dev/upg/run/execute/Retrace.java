@@ -332,7 +332,13 @@ final class Retrace implements Interpreter, Effects {
       Supplier<Value> body) {
     status = status
         .or(() -> StatusProbe.of(function.module(), function.signature().parameters(), arguments, frame.in(live)));
-    return body.get();
+    boolean wasBound = status.isPresent();
+    var result = body.get();
+    // The function that builds the probe's argument may have passed it to another before it was complete.
+    if (!wasBound && status.isPresent() && status.get().takes(function.signature().result())) {
+      status = Optional.empty();
+    }
+    return result;
   }
 
   @Override

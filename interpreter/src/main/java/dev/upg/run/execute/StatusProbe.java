@@ -4,6 +4,7 @@ import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.Mark;
 import dev.upg.language.library.LibrarySource;
 import dev.upg.language.type.Signature;
+import dev.upg.language.type.Type;
 import dev.upg.language.value.Value;
 import dev.upg.run.eval.CheckNames;
 import dev.upg.run.eval.Frame;
@@ -31,6 +32,10 @@ final class StatusProbe implements HealthCheck {
   static Optional<StatusProbe> of(CheckedModule module, List<Signature.Parameter> parameters, List<Value> values,
       Frame frame) {
     return BoundProbe.of(Mark.Kind.STATUS, module, parameters, values, frame).map(StatusProbe::new);
+  }
+
+  boolean takes(Type type) {
+    return probe.function().signature().parameters().stream().anyMatch(parameter -> parameter.type().equals(type));
   }
 
   @Override
