@@ -93,7 +93,7 @@ final class PegasusProtocolTest extends PegasusAdvice {
     assertTrue(upgraded.matches("(?s).*point of no return: [^\n]*" + reason + ".*replace and restart.*"), upgraded);
     var refused = cluster.session(folder).run("rollback", "--yes");
     assertTrue(refused.code() != 0 && refused.seen().contains(reason), refused::seen);
-    fails(run("rollback.upg", "--set", "version=2.0.0", "--set", "archive="), reason + ".*no-upgrade-path");
+    fails(run("rollback.upg", "--set", "version=2.0.0", "--set", "archive="), reason + ".*unsupported-downgrade");
   }
 
   @Test

@@ -74,7 +74,7 @@ class PatroniTest {
       pg-1    | streaming    | catchup   | pg-2 is not streaming
       pg-2    | "replica"    | "primary" | expected one primary, found pg-1 and pg-2
       pg-3    | running      | starting  | pg-3: starting
-      pg-3    | 150017       | 140017    | pg-3: runs 14.17, and 15.18 is another major version. Use pg_upgrade or logical replication
+      pg-3    | 150017       | 140017    | upg knows no rolling upgrade of PostgreSQL from 14.17 to 15.18. For another major version, use pg_upgrade or logical replication
       pg-3    | (?<=replayed_location": )67 | 65 | pg-3 lags by 2000000 bytes, and `max_lag` is 1MiB: wait, or raise it
       cluster | sync_standby | replica   | no replica can be promoted: pg-2 is not a synchronous standby; pg-3 is not a synchronous standby. Wait until `patronictl list` shows a synchronous standby
       cluster | "lag": 0     | "tags": {"nofailover": true} | no replica can be promoted: pg-2 has the tag `nofailover`; pg-3 is not a synchronous standby. Remove such a tag from one replica, and reload its Patroni

@@ -35,6 +35,22 @@ class RollingContractTest extends ToyServers {
   }
 
   @Test
+  void aVersionBeyondTheTableMustBeAcceptedInBothDirections() throws IOException {
+    edit("toy.upg", "use service", "use service\nuse version_paths");
+    declare("""
+        fun version_table() -> version_paths.Table {
+          return version_paths.Table("Toy", "1.0", [version_paths.Upgrade("0.9", "1.0", "guide")], [])
+        }""");
+    var accept = "--accept=unlisted-version=tried in staging";
+    assertEnds(upgrade(INSTALL, "--limit", "b"), FAILED, "[unlisted-version]");
+    assertEnds(upgrade(INSTALL, "--limit", "b", accept), 0, "may have no way back");
+    assertEnds(session.run("rollback", "--yes"), 2, "upg doesn't know whether Toy can return from 2.0 to 1.0");
+    assertEnds(rollBack(), FAILED, "[unlisted-version]");
+    assertEnds(run("rollback.upg", "--set", "version=1.0", "--set", "install_command=" + INSTALL, accept), 0);
+    assertEquals("( stop-b start-b ) ( stop-b start-b )", events());
+  }
+
+  @Test
   void aTerminalIsAskedOnceAndItsNoOutlastsAResume() throws IOException {
     declare(ONE_WAY);
     session = new Session(folder).answering("n");
