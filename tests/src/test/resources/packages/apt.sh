@@ -26,6 +26,7 @@ publish() {
     ${3:+"Depends: $3"} > build/DEBIAN/control
   # shellcheck disable=SC2016 # the package's script expands it
   printf '#!/bin/sh\ninvoke-rc.d kv restart\n[ "$SYSTEMD_OFFLINE" = 1 ] || echo restarted >> "%s/restarts"\n' "$root" > build/DEBIAN/postinst
+  echo "[ \"\$DISABLE_INSTALL_DEMO_CONFIG\" = true ] || echo 'demo configuration' >> '$root/restarts'" >> build/DEBIAN/postinst
   chmod +x build/DEBIAN/postinst
   dpkg-deb -Znone --build build "repository/$1_$(echo "$2" | tr : _).deb"
   for file in repository/*.deb; do

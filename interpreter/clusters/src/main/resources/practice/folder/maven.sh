@@ -1,11 +1,11 @@
-# Copies the artifacts GROUP:ARTIFACT:VERSION[:CLASSIFIER] and their runtime dependencies to $TARGET.
+# Copies the artifacts GROUP:ARTIFACT:VERSION[:CLASSIFIER][@TYPE] and their runtime dependencies to $TARGET.
 set -e
 {
   echo '<project><modelVersion>4.0.0</modelVersion><groupId>dev.upg</groupId><artifactId>download</artifactId>'
   echo '<version>1</version><packaging>pom</packaging><dependencies>'
-  printf '%s\n' "$@" | while IFS=: read -r group artifact version classifier; do
+  printf '%s\n' "$@" | sed '/@/!s/$/@jar/; s/\(.*\)@\(.*\)/\2:\1/' | while IFS=: read -r type group artifact version classifier; do
     echo "<dependency><groupId>$group</groupId><artifactId>$artifact</artifactId><version>$version</version>"
-    echo "${classifier:+<classifier>$classifier</classifier>}</dependency>"
+    echo "<type>$type</type>${classifier:+<classifier>$classifier</classifier>}</dependency>"
   done
   echo '</dependencies></project>'
 } > pom.xml

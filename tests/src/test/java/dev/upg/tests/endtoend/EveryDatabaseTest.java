@@ -52,7 +52,8 @@ final class EveryDatabaseTest {
       new Database("pegasus", "replica-2", List.of("replica-2", "collector-1")),
       new Database("dolphindb", "HActl44", List.of("host-2")));
   /** The gate has no time for these. {@code servers.txt} has the same disasters for them. */
-  private static final List<String> IN_THE_SWEEP = List.of("mongodb", "mysql", "redis_cluster", "opensearch");
+  private static final List<String> IN_THE_SWEEP = List.of("mongodb", "mysql", "redis_cluster", "opensearch",
+      "elasticsearch");
   private static final int HEALTH_CHECKS = 120;
 
   @TempDir

@@ -108,15 +108,16 @@ class ScratchDirectoriesTest {
     var entry = """
         probe attempt(node: Member) {
           let trial = service.Trial(service.Service(node, "OpenSearch", node.home, []), service.Release(version("2")))
-          let found = _check_syntax(node, trial, "${node.home}/bin/java", [])
+          let product = Product("OpenSearch", "opensearch", "", "", [], "", "", "", "", "", "")
+          let found = _check_syntax(product, node, trial, "${node.home}/bin/java", [])
         }
         """;
     LibraryScript.program(home.resolve("bin/sh"), "PATH=$PWD/bin:$PATH exec /bin/sh \"$@\"");
-    new LibraryScript("opensearch/trial.upg", entry, "# try the staged program").run(home, """
+    new LibraryScript("search_cluster/trial.upg", entry, "# try the staged program").run(home, """
         playbook "Scratch"
-        use opensearch
-        inventory { group host: opensearch.Member { nodes 1; port: int = 0; config: path = "data/member/snap/1.snap" } }
-        opensearch.attempt(host[0])
+        use search_cluster
+        inventory { group host: search_cluster.Member { nodes 1; port: int = 0; config: path = "data/member/snap/1.snap" } }
+        search_cluster.attempt(host[0])
         """, ":");
   }
 

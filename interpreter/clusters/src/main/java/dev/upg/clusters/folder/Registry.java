@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** Where software comes from. Each has a script in {@code practice/folder} that calls the user's own client, with the user's mirrors. */
 enum Registry {
-  MAVEN("mvn", "[\\w.-]+(:[\\w.-]+){2,3}", "GROUP:ARTIFACT:VERSION"), CONDA("micromamba", "\\w[\\w.=*+-]*",
+  MAVEN("mvn", "[\\w.-]+(:[\\w.-]+){2,3}(@[\\w.]+)?", "GROUP:ARTIFACT:VERSION"), CONDA("micromamba", "\\w[\\w.=*+-]*",
       "NAME or NAME=VERSION"), APT("apt-get", "\\w[\\w.=*+:~-]*", "NAME or NAME=VERSION");
 
   final String client;
