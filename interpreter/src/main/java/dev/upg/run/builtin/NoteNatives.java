@@ -22,6 +22,8 @@ final class NoteNatives {
       call.note(call.text(0), call.maskedText(1));
       return Value.NOTHING;
     });
+    natives.put("service._noted_earlier",
+        call -> call.notedEarlier(call.node(0), call.text(1)).map(Value::text).orElse(Value.NONE));
     natives.put("service._is_inherited",
         call -> Value.bool(call.noted(call.text(0)).filter(Notes.Note::isInherited).isPresent()));
     natives.put("service._is_before_retry", call -> Value.bool(call.isNotedBeforeRetry(call.text(0))));

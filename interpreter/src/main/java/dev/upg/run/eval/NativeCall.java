@@ -231,6 +231,13 @@ public final class NativeCall {
         .or(() -> frame.context().interpreter().unrecordedFirst(key).map(value -> new Notes.Note(value, false)));
   }
 
+  /** The note's value in the latest other run that had the node as this one has it. */
+  public Optional<String> notedEarlier(Value.NodeRef node, String key) {
+    var stored = frame.reporter().hideSecrets(key);
+    return frame.program().earlier().apply(node.name()).filter(note -> note.key().equals(stored))
+        .map(Discovery.Earlier::value).findFirst();
+  }
+
   public boolean isNotedBeforeRetry(String key) {
     return frame.ledger().notes().isBeforeRetry(frame.reporter().hideSecrets(key));
   }

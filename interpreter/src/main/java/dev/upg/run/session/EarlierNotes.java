@@ -7,15 +7,15 @@ import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The notes of the latest runs, for discovering a server that is down. A journal is read when it is first needed. Not thread-safe. */
+/** The notes of the latest runs, for discovery and the library. A journal is read when it is first needed. Thread-safe. */
 public final class EarlierNotes implements Function<String, Stream<Discovery.Earlier>> {
   private static final int RUNS = 50;
 
@@ -25,7 +25,7 @@ public final class EarlierNotes implements Function<String, Stream<Discovery.Ear
   private final List<RunStore> stores;
   private final Optional<String> own;
   private final Optional<RunFiles> first;
-  private final Map<String, Run> read = new HashMap<>();
+  private final Map<String, Run> read = new ConcurrentHashMap<>();
   private @Nullable List<RunFiles> runs;
 
   /**
@@ -59,7 +59,7 @@ public final class EarlierNotes implements Function<String, Stream<Discovery.Ear
     }).findFirst().orElse(List.of());
   }
 
-  private Stream<Run> runs() {
+  private synchronized Stream<Run> runs() {
     if (runs == null) {
       runs = Stream.concat(first.stream(), stores.stream().distinct().flatMap(EarlierNotes::latest))
           .filter(run -> !own.equals(Optional.of(run.name()))).toList();

@@ -163,7 +163,7 @@ final class WorstCaseTest {
             "time.refresh", "package.entries", "package.listing",
             "report.rollback_with", "report.no_rollback", "report.installing", "service.is_selected",
             "service.is_confirmed", "service.has_operator", "service.undoes_run", "service.is_postponed",
-            "service.declares", "service._run_name", "service.was_left_down",
+            "service.declares", "service._run_name", "service.was_left_down", "service._noted_earlier",
             "service._report_candidates", "service.is_guessed",
             "report._accept", "report._has_changed", "report._reason", "service._local_matches", "service._top_level",
             "report.revision", "report.remark", "report.longest", "report.longest_with",
