@@ -14,6 +14,7 @@ import dev.upg.practice.PracticeShape;
 import dev.upg.run.clock.Clock;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ class RealServersTest {
   @TempDir
   private Path folder;
 
-  enum Scenario { REFUSED, ROLLED_BACK, DOWN, KILLED, NEVER_STARTS, UNDISTURBED }
+  enum Scenario { REFUSED, ROLLED_BACK, CANARY, DOWN, KILLED, NEVER_STARTS, UNDISTURBED }
 
   record Case(String name, String file, Set<Scenario> scenarios, Map<String, String> options) {
     static Case parse(String line) {
@@ -123,6 +124,8 @@ class RealServersTest {
     var second = List.copyOf(control.nodes().keySet()).get(1);
     var command = UpgOverSsh.run(test.playbook(), cluster, parameters);
     var output = "";
+    var primaries = primaries(cluster);
+    assertEquals(test.directory().equals("redis_cluster"), !primaries.isEmpty(), primaries::toString);
     if (test.has(Scenario.REFUSED)) {
       output += upg.expect(3, command);
       var refusal = Pattern.compile("(?s)preflight\\s+failed.*" + test.option("says").orElseThrow());
@@ -131,6 +134,11 @@ class RealServersTest {
     }
     if (test.has(Scenario.ROLLED_BACK)) {
       new WayBack(cluster, test.playbook(), folder, upg::expect).prove(test.option("position"));
+      assertEquals(primaries, primaries(cluster), "the primaries after the rollback");
+    }
+    if (test.has(Scenario.CANARY)) {
+      var first = List.copyOf(control.nodes().values()).getFirst();
+      output += upg.expect(0, Stream.concat(command.stream(), Stream.of("--limit", first)).toList());
     }
     if (test.has(Scenario.DOWN)) {
       cluster.awaitHealthy();
@@ -157,7 +165,16 @@ class RealServersTest {
       assertEquals(Optional.of(second), FIRST_NODE.matcher(end).results().map(match -> match.group(1)).findFirst(),
           end);
     }
+    assertEquals(primaries, primaries(cluster), output + end);
     return output + end;
+  }
+
+  /** Those of a Redis Cluster, by the servers' own files. Other databases have no such file. */
+  private static Set<String> primaries(ScriptedCluster cluster) {
+    return cluster.homes().entrySet().stream().filter(home -> {
+      var file = home.getValue().resolve("nodes.conf");
+      return Files.exists(file) && Golden.read(file).contains("myself,master");
+    }).map(Map.Entry::getKey).collect(Collectors.toSet());
   }
 
   private ScriptedCluster start(Case test) throws IOException {
