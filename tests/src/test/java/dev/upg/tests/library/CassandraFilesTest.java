@@ -35,6 +35,7 @@ class CassandraFilesTest {
       let release = service.Release(version: version("5.0.2"), archive: "${node.home}/new.tgz")
       %s
       """);
+  private static final Path STRATEGIES = Programs.RESOURCES.resolve("stdlib/cassandra/strategies-4.1.7.txt");
 
   @TempDir
   private Path home;
@@ -43,6 +44,7 @@ class CassandraFilesTest {
   void install() throws IOException {
     StandInServer.install(home, "4.1.7", "service.CassandraDaemon");
     Files.copy(Programs.RESOURCES.resolve("stdlib/cassandra/mixed-4.1.7.txt"), home.resolve("output"));
+    Files.writeString(home.resolve("strategies"), Files.readString(STRATEGIES).replace("DateTiered", "TimeWindow"));
     Files.writeString(home.resolve("nodetool"),
         """
             echo "$3" >> calls
@@ -55,6 +57,7 @@ class CassandraFilesTest {
               info) echo 'Native Transport active: true'; echo 'Rack : rack1'; echo 'Token : (invoke with -T/--tokens to see all 16 tokens)' ;;
               tpstats) echo 'ReadStage 0 0'; echo 'Message type' ;;
               describecluster) cat output ;;
+              sjk) cat strategies ;;
             esac
             """);
     shell(
@@ -131,6 +134,46 @@ class CassandraFilesTest {
     assertTrue(said.contains(expected), said);
   }
 
+  /** A slash in the YAML stands for a line break. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+      storage_compatibility_mode: CASSANDRA_4                                     | []
+      storage_compatibility_mode: "NONE"  # latest                                | assumes that all nodes run 5.0
+      storage_compatibility_mode: UPGRADING                                       | writes files that 4.x can't read
+      commitlog_sync_batch_window_in_ms: 2                                        | has removed commitlog_sync_batch
+      client_encryption_options:/  enabled: true/  # keystore_password: x         | has no keystore_password
+      client_encryption_options:/  enabled: true/  keystore_password: x           | []
+      client_encryption_options:/  enabled: false/other:/  enabled: true          | []
+      server_encryption_options:/  internode_encryption: dc/b:/  keystore_password: x | has no keystore_password
+      """)
+  void version5NeedsItsOwnSettings(String yaml, String expected) throws IOException {
+    Files.writeString(home.resolve("conf-5.0.2/cassandra.yaml"), yaml.replace('/', '\n') + "\n");
+    var said = upgradeFindings();
+    assertTrue(said.contains(expected), said);
+  }
+
+  @Test
+  void version5LacksDateTieredCompaction() throws IOException {
+    Files.writeString(home.resolve("strategies"), Files.readString(STRATEGIES));
+    var said = upgradeFindings();
+    assertTrue(said.contains("the strategy of practice.ledger. Change"), said);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4.1.7, assumes that all nodes run 5.0", "5.0.2, []"})
+  void version5MustRunEverywhereBeforeARestartEndsCompatibility(String running, String expected) throws IOException {
+    shell("echo 'storage_compatibility_mode: NONE' > conf/cassandra.yaml; sh start");
+    shell("sed -i s/4.1.7/" + running + "/ nodetool");
+    var said = MACHINE.said(home, "say \"${cassandra.findings(ring)}\"").getLast();
+    assertTrue(said.contains(expected), said);
+  }
+
+  private String upgradeFindings() throws IOException {
+    shell("sh start");
+    return String.join("\n", MACHINE.said(home, "export JAVA_HOME=" + home.resolve("jdk17") + "\n",
+        "say \"${cassandra.upgrade_findings(ring, release, 1B, [])}\""));
+  }
+
   @Test
   void theConfigurationThatTheRunInstallsCounts() throws IOException {
     shell("""
@@ -147,7 +190,7 @@ class CassandraFilesTest {
     assertEquals(List.of(
         "[host-1: the next start of Cassandra gets -Dcassandra.load_ring_state=false from conf-5.0.2/jvm-server.options, "
             + "which would make the node forget the ring. Remove it there]",
-        "[]"), said);
+        "[]"), said.stream().filter(line -> !line.startsWith("point of no return")).toList());
   }
 
   @Test

@@ -70,6 +70,7 @@ public record Functions(DolphindbModel model, Site site, Consumer<Member> start,
       case "getHomeDir" -> site.setting(on, "home").orElseThrow();
       case "now" -> model.now();
       case "license" -> site.license(on);
+      case "getBackupStatus" -> new Table("type STRING, dbName STRING, completed INT");
       case "getLoadedPlugins" -> plugins(on);
       case "getDatanodeRestartInterval" -> controller(on).restartInterval();
       case "rpc" -> rpc(arguments);

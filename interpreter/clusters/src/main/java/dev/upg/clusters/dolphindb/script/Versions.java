@@ -8,7 +8,7 @@ public final class Versions {
   /** The first version known to have each function that the oldest modeled release may lack. The DolphinDB page has the sources. */
   private static final Map<String, String> FUNCTIONS = Map.of("triggerNodeReport", "2.00.8", "getLoadedPlugins",
       "3.00.2", "getDatanodeRestartInterval", "3.00.5", "setDatanodeRestartInterval", "3.00.5", "isNodeInitialized",
-      "3.00.5");
+      "3.00.5", "getBackupStatus", "2.00.8");
 
   private Versions() {}
 
