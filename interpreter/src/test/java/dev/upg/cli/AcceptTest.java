@@ -65,6 +65,23 @@ final class AcceptTest extends CommandsInFolder {
   }
 
   @Test
+  void aFormerNameAcceptsItsOwnConditionOnly() throws IOException {
+    write("a.upg", Files.readString(folder.resolve("a.upg")).replace("\"leftover\"", "\"unsupported-downgrade\""));
+    for (var former : List.of("no-downgrade", "unsupported-rollback", "no-upgrade-path")) {
+      var result = start("run", "--accept", former + "=tried on a copy");
+      assertEnds(result, Exit.FINE, "[unsupported-downgrade]. Reason: tried on a copy");
+      assertFalse(result.seen().contains("was not used"), result.seen());
+    }
+    assertEnds(start("run", "--accept", "skipped-version=tried on a copy"), Exit.STOPPED, "[unsupported-downgrade]");
+  }
+
+  @Test
+  void aCodeIsExplainedUnderItsFormerNamesToo() {
+    assertEnds(run("explain", "missing-privilege"), Exit.FINE, "missing-rights: The database login lacks");
+    assertEnds(run("explain", "findings"), Exit.FINE, "no-room: ", "missing-rights: ");
+  }
+
+  @Test
   void programsGetItToo() {
     var fields = "\"code\":\"leftover\",\"node\":\"kv-1\",\"text\":\"has a leftover\",\"reason\":\"it is inert";
     assertEnds(start("run", "--accept", ACCEPT, "--format", "json"), Exit.FINE, "{\"event\":\"accepted\"", fields);

@@ -3,17 +3,20 @@ package dev.upg.cli.commands;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.cli.terminal.Suggestion;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.FindingCode;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code upg explain}. */
 @Command(name = "explain", customSynopsis = "upg explain [CODE]", description = {
-    "Explain an error code, a statement or a lint setting."}, footer = {"", "Examples:",
-        "  upg explain UPG9003", "  upg explain foreach", "  upg explain             list all codes"})
+    "Explain an error code, a finding, a statement or a lint setting."}, footer = {"", "Examples:",
+        "  upg explain UPG9003", "  upg explain foreach", "  upg explain             list all codes",
+        "  upg explain findings    list the codes of findings"})
 final class ExplainCommand extends Subcommand {
   @Parameters(arity = "0..1", paramLabel = "CODE", description = "An error code, keyword or setting (default: list "
       + "all codes).")
@@ -26,14 +29,23 @@ final class ExplainCommand extends Subcommand {
 
   private int explain(String wanted) {
     var found = Code.of(wanted.strip()).flatMap(CodePages::page).map(CodePages::readable)
-        .or(() -> Reference.about(wanted));
+        .or(() -> Reference.about(wanted)).or(() -> findings(wanted.strip()));
     if (found.isEmpty()) {
+      var codes = Stream.concat(Arrays.stream(Code.values()).map(Code::id), FindingCode.all().stream().map(FindingCode::name));
       return environment.refuse("Unknown code `" + wanted + "`"
-          + Suggestion.of(wanted, Stream.concat(Arrays.stream(Code.values()).map(Code::id), Reference.words()).toList())
+          + Suggestion.of(wanted, Stream.concat(codes, Reference.words()).toList())
           + "\nRun `upg explain` to list all codes.");
     }
     environment.out().println(found.get());
     return Exit.FINE;
+  }
+
+  private static Optional<String> findings(String wanted) {
+    var codes = wanted.equals("findings") ? FindingCode.all() : FindingCode.named(wanted);
+    if (codes.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(codes.stream().map(FindingCode::describe).collect(Collectors.joining("\n")));
   }
 
   private int list() {

@@ -1,8 +1,10 @@
 package dev.upg.run.bind;
 
+import dev.upg.language.diagnostic.FindingCode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Each {@code --accept CODE=REASON} is the parameter {@code accept.CODE} of any playbook, so plans, resumes and rollbacks keep it. */
@@ -12,7 +14,7 @@ public final class Acceptances {
   private Acceptances() {}
 
   /** The reason for each code. */
-  public static Map<String, String> of(Bound bound) {
+  private static Map<String, String> of(Bound bound) {
     var reasons = new TreeMap<String, String>();
     bound.parameters().forEach((name, reason) -> {
       if (name.startsWith(PREFIX)) {
@@ -22,9 +24,16 @@ public final class Acceptances {
     return reasons;
   }
 
+  /** The reason that was given for this code, or else for a former name of it. */
+  public static Optional<String> reason(Bound bound, String code) {
+    var reasons = of(bound);
+    return Optional.ofNullable(reasons.get(code))
+        .or(() -> reasons.keySet().stream().filter(given -> FindingCode.covers(given, code)).findFirst().map(reasons::get));
+  }
+
   /** A warning for each code that isn't among the {@code used} ones. */
   public static List<String> unused(Bound bound, Collection<String> used) {
-    return of(bound).keySet().stream().filter(code -> !used.contains(code))
+    return of(bound).keySet().stream().filter(code -> used.stream().noneMatch(one -> FindingCode.covers(code, one)))
         .map(code -> "`--accept " + code + "` was not used: no finding that can be accepted had this code").toList();
   }
 }
