@@ -1,4 +1,4 @@
-# Primary, secondary and arbiter, and a delayed member without a vote. A run must accept the finding majority-writes.
+# Primary, secondary and arbiter, and a delayed member without a vote. A run must accept the finding blocks-writes.
 name: MongoDB
 groups:
   mongodb: [mongo-1, mongo-2, mongo-3, mongo-4]

@@ -30,7 +30,7 @@ class RollingContractTest extends ToyServers {
     assertFalse(plan.seen().contains("Upgrade c to"), plan.seen());
     assertEnds(upgrade(INSTALL, "--limit", "b"), 0, "no way back after its first start with 2.0: " + REASON);
     assertEnds(session.run("rollback", "--yes"), 2, REASON);
-    assertEnds(rollBack(), FAILED, "b: " + REASON, "[irreversible]");
+    assertEnds(rollBack(), FAILED, "b: " + REASON, "[unsupported-downgrade]");
     assertEquals("( stop-b start-b )", events());
   }
 
