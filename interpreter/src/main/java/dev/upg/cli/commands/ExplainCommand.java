@@ -31,7 +31,8 @@ final class ExplainCommand extends Subcommand {
     var found = Code.of(wanted.strip()).flatMap(CodePages::page).map(CodePages::readable)
         .or(() -> Reference.about(wanted)).or(() -> findings(wanted.strip()));
     if (found.isEmpty()) {
-      var codes = Stream.concat(Arrays.stream(Code.values()).map(Code::id), FindingCode.all().stream().map(FindingCode::name));
+      var codes = Stream.concat(Arrays.stream(Code.values()).map(Code::id),
+          FindingCode.all().stream().map(FindingCode::name));
       return environment.refuse("Unknown code `" + wanted + "`"
           + Suggestion.of(wanted, Stream.concat(codes, Reference.words()).toList())
           + "\nRun `upg explain` to list all codes.");

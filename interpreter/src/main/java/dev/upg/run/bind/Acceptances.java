@@ -28,7 +28,8 @@ public final class Acceptances {
   public static Optional<String> reason(Bound bound, String code) {
     var reasons = of(bound);
     return Optional.ofNullable(reasons.get(code))
-        .or(() -> reasons.keySet().stream().filter(given -> FindingCode.covers(given, code)).findFirst().map(reasons::get));
+        .or(() -> reasons.keySet().stream().filter(given -> FindingCode.covers(given, code)).findFirst()
+            .map(reasons::get));
   }
 
   /** A warning for each code that isn't among the {@code used} ones. */

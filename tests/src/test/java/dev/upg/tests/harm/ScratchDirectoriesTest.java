@@ -113,12 +113,14 @@ class ScratchDirectoriesTest {
         }
         """;
     LibraryScript.program(home.resolve("bin/sh"), "PATH=$PWD/bin:$PATH exec /bin/sh \"$@\"");
-    new LibraryScript("search_cluster/trial.upg", entry, "# try the staged program").run(home, """
-        playbook "Scratch"
-        use search_cluster
-        inventory { group host: search_cluster.Member { nodes 1; port: int = 0; config: path = "data/member/snap/1.snap" } }
-        search_cluster.attempt(host[0])
-        """, ":");
+    new LibraryScript("search_cluster/trial.upg", entry, "# try the staged program").run(home,
+        """
+            playbook "Scratch"
+            use search_cluster
+            inventory { group host: search_cluster.Member { nodes 1; port: int = 0; config: path = "data/member/snap/1.snap" } }
+            search_cluster.attempt(host[0])
+            """,
+        ":");
   }
 
   private void assertDataIsKept() throws IOException {

@@ -65,7 +65,8 @@ class FindingCodesTest {
       case Expression.Call call -> codeArgument(call, module);
       case Statement.Let let when let.name().text().equals("code") -> Optional.of(let.value());
       case Declaration.RecordDeclaration type -> type.fields().stream()
-          .filter(field -> field.name().text().equals("code")).flatMap(field -> field.defaultValue().stream()).findFirst();
+          .filter(field -> field.name().text().equals("code")).flatMap(field -> field.defaultValue().stream())
+          .findFirst();
       default -> Optional.empty();
     };
   }
