@@ -82,10 +82,11 @@ class CassandraTest {
   }
 
   @Test
-  void aNewSeriesRequiresItsConfigurationAndNoMajorVersionIsSkipped() throws IOException {
+  void aNewSeriesRequiresItsConfigurationAndAListedVersion() throws IOException {
     Files.writeString(home.resolve("nodetool"), "echo ReleaseVersion: 4.1.7");
     Files.createFile(Files.createDirectory(home.resolve("conf-5.0.2")).resolve("cassandra.yaml"));
-    assertEquals(List.of("", "", "host-1: lacks " + home + "/conf-5.0.3/cassandra.yaml", "host-1: runs 4.1.7"),
+    assertEquals(List.of("", "", "host-1: lacks " + home + "/conf-5.0.3/cassandra.yaml",
+        "upg knows the upgrade and downgrade paths of Cassandra up to 5.0, not those of 6.0"),
         MACHINE.said(home,
             """
                 foreach target in ["4.1.8", "5.0.2", "5.0.3", "6.0"] {
