@@ -24,7 +24,9 @@ final class Listing {
     program.module().functions().values().forEach(function -> listing.line(function.declaration().span().line(), 0,
         function.declaration().span().text(), worst.of(function).sentence()));
     listing.statements(program.unit().statements(), 0);
-    return listing.text.append("\nThe whole: ").append(worst.whole().sentence()).append(".\n").toString();
+    listing.text.append("\nThe whole: ").append(worst.whole().sentence()).append(".\n");
+    // The library's line numbers change with edits that take no time.
+    return listing.text.toString().replaceAll("(stdlib/[\\w/]+\\.upg):\\d+", "$1");
   }
 
   private void statements(List<Statement> statements, int depth) {
