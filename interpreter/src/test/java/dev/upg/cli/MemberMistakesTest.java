@@ -34,6 +34,7 @@ final class MemberMistakesTest extends CommandsInFolder {
       action finalize() { say "a" }                                   | store.roll(kv, rollout)      | warning[UPG2010]
       action handover() { say "a" }                                   | store.handover(); ROLL       | no problems
       action stop_servers() { say "a" }                               | ROLL                         | warning[UPG2010]
+      action fail_over(node: Member) { say node.name }                | ROLL                         | no problems
       probe state() -> string { return "up" }                         | ROLL                         | no problems
       action roll(PARAMETERS) { fail "no" }                           | store.preflight(kv, rollout) | no problems
       action roll(PARAMETERS) { if cluster.is_empty() { fail "no" } } | ROLL                         | no problems

@@ -116,7 +116,9 @@ public final class IdleMembers {
       }
       boolean fits = members.mismatch(member.signature(), own.get().signature()).isEmpty();
       boolean isMisspelled = isMisspelling(name, wanted, fits);
-      boolean isSimilar = fits && own.get().signature().kind() == member.signature().kind() && !own.get().isPrivate()
+      // A file's `fail_over` may be older than the member `take_over`.
+      boolean isSimilar = fits && !member.marks().has(Mark.Kind.ADDED)
+          && own.get().signature().kind() == member.signature().kind() && !own.get().isPrivate()
           && !(declaration instanceof Declaration.Export) && Spelling.nearest(wanted, List.of(name)).isPresent();
       if (isMisspelled || isSimilar) {
         diagnostics
