@@ -302,7 +302,16 @@ public final class CheckedModule {
   }
 
   private Optional<Resolution> resolved(Expression.Call call) {
-    return Optional.ofNullable(checked(call.span(), () -> calls.get(call)));
+    if (later == null) {
+      return Optional.ofNullable(calls.get(call));
+    }
+    // A run asks at every call, and finding the body takes longer than the answer.
+    synchronized (lock) {
+      if (!calls.containsKey(call)) {
+        later.accept(call.span());
+      }
+      return Optional.ofNullable(calls.get(call));
+    }
   }
 
   /** Answers a question about a place, once the body around it is checked. */

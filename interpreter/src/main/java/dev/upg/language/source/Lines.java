@@ -15,8 +15,18 @@ public final class Lines {
     return squeezed(source.contains("\"\"\"") ? source : source.replaceAll("\\\\\r?\n[ \t]*", ""));
   }
 
+  /** Replaces each run of white space with one space. Every request passes through this, so it uses no regular expression. */
   public static String squeezed(String text) {
-    return text.strip().replaceAll("\\s+", " ");
+    var line = new StringBuilder(text.length());
+    boolean isInGap = false;
+    for (char character : text.strip().toCharArray()) {
+      boolean isSpace = character == ' ' || character >= '\t' && character <= '\r';
+      if (!isSpace || !isInGap) {
+        line.append(isSpace ? ' ' : character);
+      }
+      isInGap = isSpace;
+    }
+    return line.toString();
   }
 
   /** How many spaces and tabs follow an offset. */

@@ -2,6 +2,7 @@ package dev.upg.language.value;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A version, compared segment by segment: numbers as numbers ({@code 2.00.8.12 > 2.00.7.4}), a missing segment as 0, and
@@ -10,6 +11,8 @@ import java.util.List;
 public final class Version implements Comparable<Version> {
   /** The regular expression below would go too deep for longer ones; real versions have a tenth of it. */
   private static final int LONGEST = 500;
+  private static final Pattern FORM = Pattern.compile("\\d+(\\.[0-9A-Za-z_]+)*(-[0-9A-Za-z.\\-_]+)?");
+  private static final Pattern NUMBER = Pattern.compile("\\d+");
 
   private final String text;
   private final List<String> release;
@@ -38,7 +41,7 @@ public final class Version implements Comparable<Version> {
     }
     int build = bare.indexOf('+');
     var compared = build < 0 ? bare : bare.substring(0, build);
-    if (compared.length() > LONGEST || !compared.matches("\\d+(\\.[0-9A-Za-z_]+)*(-[0-9A-Za-z.\\-_]+)?")) {
+    if (compared.length() > LONGEST || !FORM.matcher(compared).matches()) {
       throw new IllegalArgumentException("`" + text + "` is not a version: expected digits with dots, like 2.5.0");
     }
     int dash = compared.indexOf('-');
@@ -70,8 +73,8 @@ public final class Version implements Comparable<Version> {
   }
 
   private static int compareSegments(String left, String right) {
-    boolean leftNumber = left.matches("\\d+");
-    boolean rightNumber = right.matches("\\d+");
+    boolean leftNumber = NUMBER.matcher(left).matches();
+    boolean rightNumber = NUMBER.matcher(right).matches();
     if (leftNumber && rightNumber) {
       return new java.math.BigInteger(left).compareTo(new java.math.BigInteger(right));
     }
@@ -94,7 +97,7 @@ public final class Version implements Comparable<Version> {
   }
 
   private static String canonical(String segment) {
-    return segment.matches("\\d+") ? new java.math.BigInteger(segment).toString() : segment;
+    return NUMBER.matcher(segment).matches() ? new java.math.BigInteger(segment).toString() : segment;
   }
 
   /** As written, without a leading {@code v}. */

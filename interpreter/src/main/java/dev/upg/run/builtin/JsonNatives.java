@@ -20,11 +20,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Module {@code json}. */
 final class JsonNatives {
   private static final ObjectMapper MAPPER = JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
       .build();
+  private static final Pattern PLAIN_NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_-]*");
 
   private JsonNatives() {}
 
@@ -189,7 +191,7 @@ final class JsonNatives {
   }
 
   private static Value field(Value.Json object, String name, Object content) {
-    var step = name.matches("[\\p{L}_][\\p{L}\\p{N}_-]*") ? "." + name : "[\"" + name + "\"]";
+    var step = PLAIN_NAME.matcher(name).matches() ? "." + name : "[\"" + name + "\"]";
     return new Value.Json(Optional.ofNullable(content), object.path() + step);
   }
 

@@ -52,7 +52,7 @@ final class TextNatives {
   private static List<String> findAll(NativeCall call) throws NativeFailure {
     try {
       var found = new ArrayList<String>();
-      Matcher matcher = Searched.matcher(Pattern.compile(call.text(1), Pattern.MULTILINE), call.text(0));
+      Matcher matcher = Searched.matcher(Searched.pattern(call.text(1), Pattern.MULTILINE), call.text(0));
       while (matcher.find()) {
         var part = matcher.groupCount() > 0 ? matcher.group(1) : matcher.group();
         found.add(part == null ? "" : part);

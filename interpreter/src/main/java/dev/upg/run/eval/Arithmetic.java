@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /** Operators on values; the checker has seen that the types fit. */
@@ -86,7 +85,7 @@ public final class Arithmetic {
 
   private static boolean matches(Binary binary, String text, String regex) {
     try {
-      return Searched.matcher(Pattern.compile(regex), text).find();
+      return Searched.matcher(Searched.pattern(regex, 0), text).find();
     } catch (PatternSyntaxException e) {
       throw Failure.of(Code.BAD_VALUE, "Invalid regular expression: " + e.getDescription(),
           binary.right().span(), "`" + regex + "`");

@@ -114,7 +114,10 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   /** In one more function or scope, whose marks apply from here on. */
   Frame calling(CheckedFunction function) {
-    return inCalls(Stream.concat(section.calls().stream(), Stream.of(function)).toList());
+    var calls = new ArrayList<CheckedFunction>(section.calls().size() + 1);
+    calls.addAll(section.calls());
+    calls.add(function);
+    return inCalls(calls);
   }
 
   public Frame inCalls(List<CheckedFunction> calls) {

@@ -25,6 +25,22 @@ final class Interpolation {
   private static final String NOTHING = "${0+}";
   private static final Pattern INTEGER = Pattern.compile("[-+]?(\\d+|0[xX]\\p{XDigit}+)");
   private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_]\\w*");
+  private static final Memo<Filling, String> SCRIPTS = new Memo<>(1_000_000);
+
+  private record Filling(List<String> pieces, List<List<String>> values) {
+    long length() {
+      long length = 0;
+      for (var piece : pieces) {
+        length += piece.length() + 1;
+      }
+      for (var items : values) {
+        for (var item : items) {
+          length += item.length() + 1;
+        }
+      }
+      return length;
+    }
+  }
 
   /** @param items of a list, or the one text of any other value */
   record Inserted(List<String> items, Span span) {
@@ -51,6 +67,11 @@ final class Interpolation {
    * @throws Failure if a value has no meaning where it stands
    */
   static String of(List<String> pieces, List<Inserted> inserted) {
+    var filling = new Filling(List.copyOf(pieces), inserted.stream().map(Inserted::items).toList());
+    return SCRIPTS.get(filling, filling.length(), () -> filled(pieces, inserted));
+  }
+
+  private static String filled(List<String> pieces, List<Inserted> inserted) {
     var text = new StringBuilder(pieces.getFirst());
     var values = new TreeMap<Integer, Inserted>();
     var texts = new HashMap<Integer, String>();

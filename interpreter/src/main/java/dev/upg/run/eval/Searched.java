@@ -7,6 +7,9 @@ import java.util.regex.Pattern;
 public final class Searched implements CharSequence {
   /** A few seconds; what ends at all ends far earlier, also in the longest output that is kept. */
   private static final long STEPS = 200_000_000;
+  private static final Memo<Regex, Pattern> PATTERNS = new Memo<>(100_000);
+
+  private record Regex(String text, int flags) {}
 
   /** The search took too many steps. */
   public static final class TooHard extends RuntimeException {
@@ -21,6 +24,11 @@ public final class Searched implements CharSequence {
   private Searched(String text, long most) {
     this.text = text;
     this.left = most;
+  }
+
+  /** Like {@link Pattern#compile(String, int)}, but quick for a pattern that was used before. */
+  public static Pattern pattern(String regex, int flags) {
+    return PATTERNS.get(new Regex(regex, flags), regex.length(), () -> Pattern.compile(regex, flags));
   }
 
   /** What the matcher does may end in {@link TooHard}. */
