@@ -72,6 +72,26 @@ class ProcessTest {
     }
   }
 
+  @Test
+  void aStoppedPlanDoesNotSayThatTheRunWouldFail() throws Exception {
+    playbook("true");
+    var started = folder.resolve("started");
+    assertEquals(0, new ProcessBuilder("mkfifo", started.toString()).start().waitFor());
+    Files.writeString(folder.resolve("slow.upg"), """
+        playbook "slow"
+        inventory { group web { nodes 1.. } }
+        foreach number in (probe web[0] "echo > %s; seq 3000").lines {
+          say (probe web[0] "sleep 0.2; echo ${number}").stdout
+        }
+        """.formatted(started));
+    try (var process = Child.start(folder, "plan", "slow.upg", "-i", "hosts.ini")) {
+      assertEquals("\n", Files.readString(started));
+      process.signal("TERM").end();
+      assertTrue(process.seen().contains("The plan is incomplete. Nothing was changed."), process.seen());
+      assertFalse(process.seen().contains("would fail"), process.seen());
+    }
+  }
+
   /** The command prints far more than a pipe holds. */
   @Thorough
   @ParameterizedTest

@@ -180,7 +180,11 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
     if (plan.all().anyMatch(item -> item.since().isPresent())) {
       lines.add("≈            current state; may change during the run");
     }
-    lines.add(foreseen.failure().isPresent() ? "The run would fail. Nothing was changed." : "Nothing was changed.");
+    if (foreseen.wasStopped()) {
+      lines.add("The plan is incomplete. Nothing was changed.");
+    } else {
+      lines.add(foreseen.failure().isPresent() ? "The run would fail. Nothing was changed." : "Nothing was changed.");
+    }
     return lines;
   }
 

@@ -27,7 +27,12 @@ public final class Planning implements Stoppable {
   private final RunServices run;
 
   /** @param failure why the run would fail before it changes anything that the plan knows of; empty when it wouldn't */
-  public record Result(Plan plan, Optional<Diagnostic> failure) {}
+  public record Result(Plan plan, Optional<Diagnostic> failure) {
+    /** Whether the operator has stopped the plan, which says nothing about the run. */
+    public boolean wasStopped() {
+      return failure.isPresent() && failure.get().code() == Code.INTERRUPTED;
+    }
+  }
 
   public Planning(Program program, Connector connector, Clock clock, EventListener listener) {
     this.program = program;

@@ -317,10 +317,14 @@ public final class RunSession {
       RunRequest.givenUp(request.facts()).forEach(planning::giveUp);
       front.credentials().forEach(planning::mask);
       request.store().secrets().forEach(planning::mask);
+      var stopped = "Stopped before the run started. Nothing was changed.";
       if (!front.attach(planning)) {
-        throw new Refused("Stopped before the run started. Nothing was changed.");
+        throw new Refused(stopped);
       }
       var now = planning.execute();
+      if (now.wasStopped()) {
+        throw new Refused(stopped);
+      }
       if (now.failure().isPresent()) {
         front.show(List.of(now.failure().get()));
         throw new Refused("The run would fail, so it was not started. Nothing was changed.");
