@@ -32,6 +32,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 final class RehearsalsTest {
   private static final int POINTS_PER_TURN = 3;
+  /** The gate has time only for these. The models' other playbooks mostly import their steps. */
+  private static final Set<String> IN_THE_GATE = Set.of("tests/src/test/resources/crash/every-statement.upg",
+      "playbooks/pegasus/upgrade.upg", "playbooks/dolphindb/upgrade.upg", "playbooks/openmldb/upgrade.upg");
   /** After these, a shipped playbook needs nothing but {@code upg resume} or {@code upg abort}. */
   private static final Set<String> UNATTENDED = Set.of("kill", "kills", "abort", "drop", "drops");
   /**
@@ -62,6 +65,14 @@ final class RehearsalsTest {
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource
+  void inTheGate(Rehearsal rehearsal) throws IOException {
+    rehearse(rehearsal);
+  }
+
+  @Tag("rehearsals")
+  @Execution(ExecutionMode.CONCURRENT)
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource
   void models(Rehearsal rehearsal) throws IOException {
     rehearse(rehearsal);
   }
@@ -73,8 +84,16 @@ final class RehearsalsTest {
     rehearse(rehearsal);
   }
 
+  static Stream<Rehearsal> inTheGate() {
+    return selected().filter(RehearsalsTest::isInTheGate);
+  }
+
   static Stream<Rehearsal> models() {
-    return selected().filter(rehearsal -> rehearsal.database().isModel());
+    return selected().filter(rehearsal -> rehearsal.database().isModel() && !isInTheGate(rehearsal));
+  }
+
+  private static boolean isInTheGate(Rehearsal rehearsal) {
+    return IN_THE_GATE.contains(rehearsal.playbook());
   }
 
   static Stream<Rehearsal> realServers() {

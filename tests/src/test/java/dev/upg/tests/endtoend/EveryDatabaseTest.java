@@ -47,13 +47,12 @@ final class EveryDatabaseTest {
   private static final List<Database> DATABASES = List.of(new Database("patroni", "pg-2", List.of()),
       new Database("zookeeper", "zk-2", List.of()), new Database("redis", "redis-2", List.of()),
       new Database("etcd", "etcd-2", List.of()), new Database("kafka", "kafka-2", List.of()),
-      new Database("cassandra", "cassandra-2", List.of("cassandra-2")),
       new Database("openmldb", "tablet-2", List.of("tablet-2", "apiserver-1")),
       new Database("pegasus", "replica-2", List.of("replica-2", "collector-1")),
       new Database("dolphindb", "HActl44", List.of("host-2")));
   /** The gate has no time for these. {@code servers.txt} has the same disasters for them. */
-  private static final List<String> IN_THE_SWEEP = List.of("mongodb", "mysql", "redis_cluster", "opensearch",
-      "elasticsearch");
+  private static final List<String> IN_THE_SWEEP = List.of("cassandra", "mongodb", "mysql", "redis_cluster",
+      "opensearch", "elasticsearch");
   private static final int HEALTH_CHECKS = 120;
 
   @TempDir
