@@ -96,6 +96,7 @@ final class Cluster {
       case IS_FINALIZED -> Optional.of(String.valueOf(isFinalized));
       case FIND_PROCESS -> Optional.of(member.hasProcess() ? member.pid + " 1" : "");
       case FIND_ELSEWHERE -> Optional.of("");
+      case LOGIN_USER -> Optional.of("kv");
       case START_OPTIONS -> Optional.of(namesProcess(command, member) ? "user=1000\nopen_files=1024" : "");
       case IDENTIFY -> namesProcess(command, member)
           ? Optional.of("boot\n" + member.pid + " (kv) S " + "0 ".repeat(18) + member.pid)
