@@ -6,6 +6,7 @@ ports: [HTTP_PORT, TRANSPORT_PORT]
 variables:
   home: $HOME/elasticsearch
   start_command: $PRACTICE/start
+  log: $HOME/elasticsearch.out
 parameters:
   version: $TO
   archive: $TO_ARCHIVE
