@@ -34,7 +34,6 @@ final class MemberMistakesTest extends CommandsInFolder {
       action finalize() { say "a" }                                   | store.roll(kv, rollout)      | warning[UPG2010]
       action handover() { say "a" }                                   | store.handover(); ROLL       | no problems
       action stop_servers() { say "a" }                               | ROLL                         | warning[UPG2010]
-      action fail_over(node: Member) { say node.name }                | ROLL                         | no problems
       probe state() -> string { return "up" }                         | ROLL                         | no problems
       action roll(PARAMETERS) { fail "no" }                           | store.preflight(kv, rollout) | no problems
       action roll(PARAMETERS) { if cluster.is_empty() { fail "no" } } | ROLL                         | no problems
@@ -48,6 +47,15 @@ final class MemberMistakesTest extends CommandsInFolder {
   void whatHasWorkedIsAccepted(String declarations, String statements, String report) throws IOException {
     writeFiles(declarations, statements.replace("ROLL", ROLL));
     assertEnds(lint("essential", "upgrade.upg"), Exit.FINE, report);
+  }
+
+  @Test
+  void anOlderFunctionIsNotTakenForASimilarAddedMember() throws IOException {
+    writeFiles("""
+        probe leads() -> bool { return false }
+        action hand_over() { say "a" }
+        action fail_over(node: Member) { say node.name }""", ROLL);
+    assertEnds(lint("essential", "store.upg"), Exit.FINE, "no problems");
   }
 
   @Test
