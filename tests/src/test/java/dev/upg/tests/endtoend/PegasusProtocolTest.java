@@ -97,13 +97,14 @@ final class PegasusProtocolTest extends PegasusAdvice {
   }
 
   @Test
-  void aMissingServerHasALineAndCanBeAccepted() throws IOException {
+  void aMissingServerHasALineAndCannotBeAccepted() throws IOException {
     cluster = Upgrade.ofJob();
     var whole = Files.readString(inventory());
     Files.writeString(inventory(), whole.replaceFirst("(?m)^replica-5 .*\n", ""));
     var failed = fails(run("check.upg"), "isn't in the inventory");
     assertEquals("replica-127.0.0.1-34805 ansible_host=127.0.0.1 port=34805", quoted(failed, "inventory. Add"));
-    succeeds(run("simplified.upg", "--limit", "meta-2", "--accept", "not-in-inventory=it belongs to another team"));
+    fails(run("simplified.upg", "--limit", "meta-2", "--accept", "not-in-inventory=it belongs to another team"),
+        "not-in-inventory can't be accepted here");
   }
 
   @Test
