@@ -8,6 +8,7 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
+import dev.upg.language.type.Type;
 import dev.upg.tests.check.Programs;
 import dev.upg.tests.mutation.Mutant.Operator;
 import java.util.ArrayList;
@@ -52,7 +53,8 @@ final class Mutator {
     if (loop.batch().isEmpty()) {
       add(Operator.WIDEN_BATCH, loop, head, head.text().replaceAll("(?s)\\bparallel .*", "") + "batch 100% ");
     }
-    loop.orderBy().ifPresent(key -> add(Operator.LEADER_FIRST, loop, key.span(), "not (" + key.span().text() + ")"));
+    loop.orderBy().map(this::leadership)
+        .ifPresent(key -> add(Operator.LEADER_FIRST, loop, key.span(), "not (" + key.span().text() + ")"));
     var first = "(" + loop.items().span().text().replaceAll("\\bnode\\b", "item") + ")[0]";
     Children.walk(loop.body(), check -> condition(check).ifPresent(condition -> {
       add(Operator.DROP_CHECK, check, check.span(), check instanceof Statement.Guard guard
@@ -66,6 +68,14 @@ final class Mutator {
         add(Operator.OTHER_NODE, check, span, span.text().replaceAll("\\bnode\\b", first));
       }
     }));
+  }
+
+  /** A key that is a number gets the condition as its last argument. */
+  private Expression leadership(Expression key) {
+    return key instanceof Expression.Call call
+        && program.module().called(call).orElseThrow().signature().result() == Type.Simple.INT
+            ? call.arguments().getLast().value()
+            : key;
   }
 
   private static Optional<Expression> condition(Node node) {
@@ -123,6 +133,11 @@ final class Mutator {
           "remote node timeout 1m \"curl -fsS -X PUT -d '{\\\"persistent\\\": {\\\"cluster.routing.allocation.enable\\\": %s}}' "
               + "${node.host}:${node.port}/_cluster/settings\"",
           "\\\"primaries\\\"", "null");
+      case "ml_paused" -> new Setting(
+          "remote cluster.members[0] timeout 1m \"curl -fsS -X POST 'localhost:9200/_ml/set_upgrade_mode?enabled=%s'\"",
+          "true", "false");
+      case "balancer_stopped" ->
+        new Setting("remote cluster.members[0] timeout 1m \"mongosh --eval 'sh.%sBalancer()'\"", "stop", "start");
       default -> throw new AssertionError("add the statement that replaces the scope " + scope);
     };
   }
