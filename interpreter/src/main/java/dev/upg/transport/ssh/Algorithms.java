@@ -65,7 +65,7 @@ final class Algorithms {
       new Curve25519SHA256.FactoryLibSsh(), new ECDHNistP.Factory256(), new ECDHNistP.Factory384(),
       new ECDHNistP.Factory521(), new DHGexSHA256.Factory(), DHGroups.Group16SHA512(), DHGroups.Group18SHA512(),
       DHGroups.Group14SHA256());
-  /** With its optimizing compiler, Java runs AES-GCM on the processor's own instructions. The launcher turns that compiler off to start sooner. */
+  /** AES-GCM is first, because the launcher lets Java run it on the processor's own instructions. */
   static final List<Factory.Named<Cipher>> CIPHERS = List.of(GcmCiphers.AES128GCM(), GcmCiphers.AES256GCM(),
       ChachaPolyCiphers.CHACHA_POLY_OPENSSH(), BlockCiphers.AES128CTR(), BlockCiphers.AES192CTR(),
       BlockCiphers.AES256CTR());
