@@ -12,6 +12,9 @@ sealed interface EvidenceLine {
   /** Several lines at once, in place of the event of this name. */
   record CommandOutput(Instant at, long id, OutputListener.Stream stream, List<String> lines) implements EvidenceLine {}
 
+  /** A probe has printed the same as an earlier one of this process. */
+  record OutputRepeated(Instant at, long id, long earlier) implements EvidenceLine {}
+
   record OutputLeftOut(Instant at, long id, long lines, long characters) implements EvidenceLine {}
 
   /** So many couldn't be written before this line. */

@@ -7,6 +7,7 @@ import dev.upg.show.view.Words;
 import dev.upg.transport.host.OutputListener;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,8 @@ final class Intervals {
   final Spans<Evidence.Wait> waits = new Spans<>();
   final Spans<Span> scopes = new Spans<>();
   final Spans<Evidence.Guard> guards = new Spans<>();
+  /** By ID, where the commands of this process are among all. */
+  private final Map<Long, Integer> commandIndexes = new HashMap<>();
   private int process;
 
   /** Things of one kind: those that aren't over are found by their key, the one that began last first. */
@@ -54,6 +57,7 @@ final class Intervals {
 
   void process(int next) {
     process = next;
+    commandIndexes.clear();
     for (var spans : List.of(visits, steps, commands, waits, scopes, guards)) {
       spans.open.clear();
     }
@@ -67,8 +71,12 @@ final class Intervals {
           e.stopped() ? Result.INTERRUPTED : result(e.succeeded(), e.waiting()), e.word()));
       case RunEvent.StepStarted e -> steps.begin(List.of(e.node(), e.title()), begun(at, e.node(), e.title(), ""));
       case RunEvent.StepEnded e -> steps.end(List.of(e.node(), e.title()), step -> ended(step, e));
-      case RunEvent.CommandStarted e -> commands.begin(e.id(), new Evidence.Command(now(at), e.id(), e.node(),
-          e.changes(), e.text(), e.input(), Optional.empty(), new ArrayList<>(), 0, 0));
+      case RunEvent.CommandStarted e -> {
+        commandIndexes.put(e.id(), commands.all.size());
+        commands.begin(e.id(), new Evidence.Command(now(at), e.id(), e.node(), e.changes(), e.text(), e.input(),
+            Optional.empty(), new ArrayList<>(), 0, 0));
+      }
+      case EvidenceLine.OutputRepeated e -> commands.change(e.id(), command -> withOutputOf(e.earlier(), command));
       case EvidenceLine.CommandOutput e -> commands.change(e.id(), command -> printed(command, e));
       case EvidenceLine.OutputLeftOut e -> commands.change(e.id(),
           command -> new Evidence.Command(command.time(), e.id(), command.node(),
@@ -124,6 +132,17 @@ final class Intervals {
       gap = false;
     }
     return command;
+  }
+
+  /** @throws IllegalArgumentException if the earlier command was lost */
+  private Evidence.Command withOutputOf(long id, Evidence.Command command) {
+    var index = commandIndexes.get(id);
+    if (index == null) {
+      throw new IllegalArgumentException("no command " + id);
+    }
+    var earlier = commands.all.get(index);
+    return new Evidence.Command(command.time(), command.id(), command.node(), command.changes(), command.text(),
+        command.input(), command.code(), earlier.output(), earlier.leftOutLines(), earlier.leftOutCharacters());
   }
 
   private static Evidence.Wait polled(Evidence.Wait wait, RunEvent.WaitPolled poll) {

@@ -1,6 +1,7 @@
 package dev.upg.show.evidence;
 
 import dev.upg.run.event.RunEvent;
+import dev.upg.show.view.RepeatedOutput;
 import dev.upg.show.view.Words;
 import dev.upg.transport.host.OutputListener.Stream;
 import java.time.Duration;
@@ -30,10 +31,13 @@ final class Outputs {
 
   private final Consumer<EvidenceLine> lines;
   private final Map<Long, Output> open = new LinkedHashMap<>();
+  private final RepeatedOutput unrepeated;
   private long left = ALL;
 
   Outputs(Consumer<EvidenceLine> lines) {
     this.lines = lines;
+    this.unrepeated = new RepeatedOutput(this::add,
+        (end, earlier) -> lines.accept(new EvidenceLine.OutputRepeated(end.at(), end.id(), earlier)));
   }
 
   private record Line(Stream stream, String text) {}
@@ -110,14 +114,17 @@ final class Outputs {
     }
   }
 
+  private void add(RunEvent.CommandOutput printed) {
+    open.computeIfAbsent(printed.id(), Output::new).add(printed.stream(), printed.line(), printed.at());
+  }
+
   /** Call it before the event itself is written, so that a command's output precedes its end. */
   void on(RunEvent event) {
     var now = event.at();
     open.values().stream().filter(output -> output.since.isBefore(now.minus(MOMENT)))
         .forEach(output -> output.flush(now));
-    if (event instanceof RunEvent.CommandOutput printed) {
-      open.computeIfAbsent(printed.id(), Output::new).add(printed.stream(), printed.line(), now);
-    } else if (event instanceof RunEvent.CommandEnded ended && open.containsKey(ended.id())) {
+    unrepeated.on(event);
+    if (event instanceof RunEvent.CommandEnded ended && open.containsKey(ended.id())) {
       open.remove(ended.id()).end(now);
     } else if (event instanceof RunEvent.RunEnded) {
       open.values().forEach(output -> output.end(now));

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 
 /**
  * The file of everything that happened in a run: every command with its output, every poll of every wait. Each line is
- * on the disk before the next thing happens. A log that gets very long leaves out some of what looks at nodes and of what is printed: see
+ * on the disk before the next thing happens, unless it {@linkplain RepeatedOutput repeats a probe's last output}. A log that gets very long leaves out some of what looks at nodes and of what is printed: see
  * {@link LogDetails}.
  */
 public final class RunLog implements EventListener, AutoCloseable {
@@ -35,6 +35,7 @@ public final class RunLog implements EventListener, AutoCloseable {
   private final ZoneId zone;
   private final LogDetails details;
   private final UploadLines uploads = new UploadLines();
+  private final RepeatedOutput outputs = new RepeatedOutput(this::printed, this::repeated);
   /** Commands that change nothing, while they run. */
   private final Set<Long> looking = new HashSet<>();
   private Optional<IOException> failure = Optional.empty();
@@ -61,7 +62,8 @@ public final class RunLog implements EventListener, AutoCloseable {
   }
 
   @Override
-  public void on(RunEvent event) {
+  public synchronized void on(RunEvent event) {
+    outputs.on(event);
     switch (event) {
       case RunEvent.RunStarted e -> {
         line(e, "run started: " + e.title() + " (" + e.file() + ")");
@@ -85,8 +87,9 @@ public final class RunLog implements EventListener, AutoCloseable {
         line(e, e.node(), "step " + (e.waiting() ? "waiting" : ended(e.succeeded())) + " after " + TimeText.of(e.took())
             + ": " + e.title());
       case RunEvent.CommandStarted e -> started(e);
-      case RunEvent.CommandOutput e ->
-        detail(e, Optional.of(e.node()), e.id() + (e.stream() == Stream.STDOUT ? "| " : "! ") + e.line());
+      case RunEvent.CommandOutput e -> {
+        // `outputs` has passed it on, or holds it back.
+      }
       case RunEvent.Uploaded e -> {
         if (uploads.isWorthALine(e)) {
           line(e, Optional.of(e.node()), "command " + e.id() + " " + UploadLines.text(e));
@@ -153,6 +156,15 @@ public final class RunLog implements EventListener, AutoCloseable {
     }
     event.input().ifPresent(input -> input.lines()
         .forEach(typed -> detail(event, Optional.of(event.node()), event.id() + "< " + typed)));
+  }
+
+  private void printed(RunEvent.CommandOutput output) {
+    detail(output, Optional.of(output.node()),
+        output.id() + (output.stream() == Stream.STDOUT ? "| " : "! ") + output.line());
+  }
+
+  private void repeated(RunEvent.CommandEnded end, long earlier) {
+    detail(end, Optional.of(end.node()), "command " + end.id() + " printed the same as command " + earlier);
   }
 
   private synchronized void ended(RunEvent.CommandEnded event) {

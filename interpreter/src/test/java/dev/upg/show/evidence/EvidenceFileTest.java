@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.show.view.Recorded;
+import dev.upg.show.view.RunLog;
 import dev.upg.transport.host.OutputListener.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -52,6 +55,32 @@ final class EvidenceFileTest {
     }
     var lines = Files.readAllLines(file);
     assertEquals(List.of(lines.getFirst(), lines.getFirst(), "{\"half", lines.getFirst()), lines);
+  }
+
+  @Test
+  void aProbesRepeatedOutputIsStoredOnceAndReadWhole() throws IOException {
+    var table = "x".repeat(1000);
+    var outputs = List.of(List.of(table, "a"), List.of(table, "a"), List.of(table, "a"), List.of(table, "b"),
+        List.of(table), List.of(table, "b"));
+    try (var evidence = EvidenceFile.open(new RunFolder(folder));
+        var log = RunLog.open(new RunFolder(folder), ZoneOffset.UTC)) {
+      var events = new ArrayList<RunEvent>();
+      for (int id = 0; id < outputs.size(); id++) {
+        events.add(new RunEvent.CommandStarted(Recorded.at(id), id, "kv-1", false, "list", Optional.empty(), false));
+        for (var line : outputs.get(id)) {
+          events.add(new RunEvent.CommandOutput(Recorded.at(id), id, "kv-1", Stream.STDOUT, line));
+        }
+        events.add(new RunEvent.CommandEnded(Recorded.at(id), id, "kv-1", Optional.of(0), Duration.ZERO));
+      }
+      events.forEach(evidence::on);
+      events.forEach(log::on);
+    }
+    assertEquals(outputs, EvidenceReader.read(new RunFolder(folder)).commands().stream()
+        .map(command -> command.output().stream().map(Evidence.Line::text).toList()).toList());
+    for (var file : List.of("evidence.jsonl", "run.log")) {
+      assertEquals(4, Files.readAllLines(folder.resolve(file)).stream().filter(line -> line.contains(table)).count());
+    }
+    assertTrue(Files.readString(folder.resolve("run.log")).contains("command 2 printed the same as command 0"));
   }
 
   /** The beginning and the last lines are kept, and what lies between is counted. */
