@@ -89,6 +89,37 @@ class CassandraPlacementTest {
     assertEquals("c1 c2 c3 c4 c5 c6", askedAboutC1());
   }
 
+  /** c6 shares a range with c1, but none with c3. */
+  @Test
+  void afterAStopTheViewsOfItsReplicasAreTakenBeforeTheNextStop() throws IOException {
+    StandInServer.install(home, "4.1.7", "service.CassandraDaemon");
+    Files.writeString(home.resolve("nodetool"),
+        "case $3 in version) echo ReleaseVersion: 4.1.7 ;; describecluster) echo \"c$2\" >> asked; cat \"$3\" ;; drain) ;; *) cat \"$3\" ;; esac");
+    var said = run("""
+        action report(title: string) {
+          let asked = remote all[0] in all[0].home "sort asked; rm asked"
+          say "${title}: ${asked.lines.join(" ")}"
+        }
+        let serial = rollout.with(at_once: 1, limit: 30s)
+        let _ = cassandra.shares(all, serial, before, ["system_traces", "system_distributed"])
+        let process = cassandra.process(all[0])
+        let server = process.with(start_command: "sh start")
+        server.start()
+        cassandra.stop(all, all[0], 30s)
+        server.start()
+        report("before")
+        say "${cassandra.unrecovered(all, all[0], serial)}"
+        report("after the start")
+        cassandra.last_check(all, all[2], serial)
+        report("next stop")
+        cassandra.last_check(all, all[2], serial)
+        report("once more")
+        """);
+    assertEquals(List.of("[]", "after the start: c1", "next stop: c1 c2 c3 c4 c5 c6", "once more: c1 c2 c3 c4 c5"),
+        said.lines().dropWhile(line -> !line.equals("[]")).filter(line -> !line.contains("cassandra.yaml")).toList(),
+        said);
+  }
+
   /** The nodes whose view counts after a start of c1, one node at a time. Each has its number as `jmx_port`. */
   private String askedAboutC1() throws IOException {
     StandInServer.install(home, "4.1.7", "service.CassandraDaemon");
