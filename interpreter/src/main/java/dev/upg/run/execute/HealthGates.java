@@ -15,6 +15,7 @@ import dev.upg.run.eval.ClosingChecks;
 import dev.upg.run.eval.DownNodes;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LookingParts;
+import dev.upg.run.history.Outage;
 import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import java.time.Instant;
@@ -44,6 +45,8 @@ final class HealthGates {
   private final Map<String, Proof> passed = new ConcurrentHashMap<>();
   /** The nodes in whose turn the last gate hasn't passed. */
   private final Set<String> rejected = ConcurrentHashMap.newKeySet();
+  /** The nodes that were down and have passed their own gate, until one of the cluster passes in their turn. */
+  private final Set<String> recovering = ConcurrentHashMap.newKeySet();
   /** By node, the last condition that held there. */
   private final Map<String, Asked> held = new LinkedHashMap<>();
 
@@ -88,6 +91,8 @@ final class HealthGates {
       var result = callGate(frame, body);
       if (HealthCheck.Gate.problem(result).isEmpty()) {
         nodes.forEach(node -> passed.put(node, Proofs.of(function)));
+        run.ledger().state().outages().stream().filter(outage -> outage.state().isOutage()).map(Outage::node)
+            .filter(nodes::contains).forEach(recovering::add);
       }
       if (result.equals(Value.NOTHING) && !frame.isInLibrary()) {
         new Recoveries(frame, Proofs.of(function), nodes, false).write();
@@ -110,6 +115,8 @@ final class HealthGates {
       var checked = new HashSet<>(HealthCheck.probed(frame));
       frame.node().filter(gate.singledOut()::contains).ifPresent(checked::add);
       new Recoveries(frame, Proofs.of(function), gate.covered(checked), false).write();
+      frame.node().filter(recovering::remove)
+          .ifPresent(node -> run.ledger().write(now -> new Moment.Recovered(now, node)));
     }
     return result;
   }

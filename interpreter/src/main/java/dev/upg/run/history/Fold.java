@@ -29,6 +29,7 @@ final class Fold {
   final Reopening reopening = new Reopening(tree);
   final RemainingNodes remaining = new RemainingNodes(tree);
   final Outages outages = new Outages();
+  final Absences absences = new Absences();
   final Nodes nodes = new Nodes(outages);
   final FormerStates former = new FormerStates();
   final Remarks remarks = new Remarks();
@@ -113,6 +114,7 @@ final class Fold {
       }
     }
     nodes.apply(entry, index);
+    absences.apply(entry);
     processes.apply(entry);
     former.apply(entry);
     remarks.apply(entry);
@@ -149,6 +151,7 @@ final class Fold {
     intent.job().ifPresent(job -> jobs.put(job, intent));
     confirmations.await(attempt);
     nodes.began(attempt);
+    absences.began(attempt);
   }
 
   private void completed(Entry.Result result) {

@@ -55,7 +55,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     List<Entry.GivenUp> givenUp, List<Entry.Edited> edited, Optional<Cause> cause, Optional<String> waitingFor,
     List<ClusterStatus.Option> options, Optional<WayBack> wayBack, Optional<String> finalized, List<String> inherited,
     List<RunEvent.Accepted> accepted, List<RunEvent.Remarked> remarks, Map<String, String> files, Set<String> reached,
-    List<RunInputs> inputs, List<NodeState> allNodes) {
+    List<RunInputs> inputs, List<NodeState> allNodes, List<Absence> absences) {
 
   /** Before the name of a secret parameter among the facts of a run. */
   public static final String SECRET = "secret ";
@@ -118,7 +118,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
         ended.flatMap(Entry.Ended::cause).filter(any -> !held),
         ended.flatMap(Entry.Ended::waitingFor).filter(any -> !held), ended.map(Entry.Ended::options).orElse(List.of()),
         run.wayBack(), run.finalized(), run.inherited(), run.accepted(), run.remarks(), run.files(),
-        run.changedNodes(Place.ROOT), processes.inputs, run.nodes(held));
+        run.changedNodes(Place.ROOT), processes.inputs, run.nodes(held), run.absences());
   }
 
   public RunSummary summary() {

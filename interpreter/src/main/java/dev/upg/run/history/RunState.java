@@ -337,4 +337,8 @@ public final class RunState {
   public synchronized boolean hasScopeUnder(Place place) {
     return fold.scopes.stream().anyMatch(scope -> scope.place.isUnder(place));
   }
+
+  synchronized List<Absence> absences() {
+    return fold.absences.all();
+  }
 }

@@ -37,6 +37,9 @@ public sealed interface Moment extends Entry.Unplaced {
   /** A check has found a server up again. {@code items} say which server of the node; without them, all are up. */
   record Up(Instant at, String node, Optional<List<String>> items) implements Moment {}
 
+  /** In a node's turn, the cluster's health check has passed. An earlier check had found only the server itself up again. */
+  record Recovered(Instant at, String node) implements Moment {}
+
   /** The playbook has waited for this node to fail a health check, so its last unknown command was a stop. */
   record WentDown(Instant at, String node) implements Moment {}
 

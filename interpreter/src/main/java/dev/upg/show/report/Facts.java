@@ -2,6 +2,7 @@ package dev.upg.show.report;
 
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.history.Absence;
 import dev.upg.show.evidence.ProcessFacts;
 import dev.upg.show.view.RunPage;
 import java.util.Comparator;
@@ -60,8 +61,9 @@ record Facts(RunReport report, Times times, Html html) {
         .collect(Collectors.groupingBy(NodeRow::label, LinkedHashMap::new, Collectors.counting())).entrySet().stream()
         .map(count -> count.getValue() + " " + count.getKey()).collect(Collectors.joining("; "));
     html.section("nodes", "Nodes").text("p", counts + ".")
-        .table(List.of("node", "result", "version before", "after", "time", "steps"),
+        .table(List.of("node", "result", "version before", "after", "time", "out of service", "steps"),
             () -> report.nodes().forEach(this::node))
+        .note("Out of service: from a server's first drain or stop until a health check passed.")
         .close();
   }
 
@@ -70,7 +72,12 @@ record Facts(RunReport report, Times times, Html html) {
         .close().label("td", node.before().orElse("unknown"))
         .label("td", node.after().orElse(node.result() == NodeRow.Result.DONE ? "unknown" : ""))
         .label("td", node.took().map(TimeText::whole).orElse(""))
+        .label("td", report.absences(node.name()).stream().map(this::length).collect(Collectors.joining(", ")))
         .label("td", node.why().isEmpty() ? String.join(", ", node.steps()) : "excluded from " + node.why()).close();
+  }
+
+  private String length(Absence absence) {
+    return absence.length().map(TimeText::of).orElseGet(() -> "since " + times.withZone(absence.start()));
   }
 
   private static String kind(NodeRow node) {

@@ -74,6 +74,10 @@ public record JsonReport(RunReport report, Evidence evidence, ObjectNode json) {
       row.after().ifPresent(version -> one.put("after", version));
       row.took().ifPresent(took -> one.put("tookMs", took.toMillis()));
       row.steps().forEach(one.putArray("steps")::add);
+      for (var absence : report.absences(row.name())) {
+        var period = one.withArray("outOfService").addObject().put("start", absence.start().toString());
+        absence.end().ifPresent(end -> period.put("end", end.toString()));
+      }
     });
   }
 

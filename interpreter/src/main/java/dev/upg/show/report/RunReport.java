@@ -1,5 +1,6 @@
 package dev.upg.show.report;
 
+import dev.upg.run.history.Absence;
 import dev.upg.run.history.Caveats;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
@@ -89,6 +90,12 @@ public record RunReport(String run, String title, State state, String why, Optio
   /** To the playbook's questions. */
   List<GivenAnswer> answers() {
     return record.map(RunRecord::answers).orElse(List.of());
+  }
+
+  /** When the cluster was short of this node's servers. */
+  List<Absence> absences(String node) {
+    return record.map(RunRecord::absences).orElse(List.of()).stream().filter(absence -> absence.node().equals(node))
+        .toList();
   }
 
   Caveats caveats() {
