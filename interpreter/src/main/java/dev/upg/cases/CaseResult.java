@@ -20,8 +20,12 @@ public record CaseResult(String name, List<String> problems, boolean invalid, bo
     try {
       var test = CaseFile.read(file);
       var problems = CaseRun.problems(test);
+      // Up to 0.3.0, each response to a wait stood for a whole interval.
+      if (problems.isEmpty() || CaseRun.problems(test, Program::withoutEarlyChecks).isEmpty()) {
+        return new CaseResult(name, List.of(), false, false);
+      }
       // 0.2.0 sent every probe that it evaluated.
-      boolean isOutdated = !problems.isEmpty() && CaseRun.problems(test, Program::withoutSharing).isEmpty();
+      boolean isOutdated = CaseRun.problems(test, Program::withoutSharing).isEmpty();
       return new CaseResult(name, isOutdated ? List.of() : problems, false, isOutdated);
     } catch (InvalidCase e) {
       return new CaseResult(name, List.of(String.valueOf(e.getMessage())), true, false);

@@ -59,6 +59,24 @@ class TestCommandTest {
     Golden.compare(EXPECTED.resolve("test-cases.out"), shown.replace(folder + "/", ""));
   }
 
+  /** Each response stands for five seconds, so the wait times out before the fourth. */
+  @Test
+  void aTestFromBeforeEarlyChecksPasses() throws IOException {
+    write("tests/slow.case", """
+        do wait until (probe servers[0] "state").lines == ["up"] every 5s timeout 10s else { say "late" }
+        do say (probe servers[0] "state").lines[0]
+        says late
+        says up
+        on web-1: state
+          times 3
+          out down
+        on web-1: state
+          out up
+        """);
+    assertEquals(new Session.Result(0, "passed   tests/slow.case\n\n1 passed, 0 failed\n", ""),
+        upg("test tests/slow.case"));
+  }
+
   @Test
   void anInventoryScriptIsNotRun() throws IOException {
     write("tests/hosts.sh", "#!/bin/sh\ntouch " + folder + "/ran\necho {}\n");

@@ -116,7 +116,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
       if (!signals.attach(run)) {
         return Exit.STOPPED;
       }
-      var foreseen = run.execute();
+      var foreseen = options.policy().format() == Format.json ? run.execute() : printWhilePlanning(run, bound, target);
       environment.activity().show("Estimating the duration");
       Acceptances.unused(bound, findings.path("accepted").findValuesAsText("code"))
           .forEach(unused -> environment.err().println("upg: " + unused));
@@ -131,7 +131,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
       if (options.policy().format() == Format.json) {
         printJson(bound, foreseen, findings, estimate.flatMap(EstimateText::json));
       } else {
-        printText(bound, target, foreseen, estimate.map(EstimateText::lines).orElse(List.of()));
+        printSummary(bound, foreseen, estimate.map(EstimateText::lines).orElse(List.of()));
       }
       return foreseen.failure().isPresent() ? Exit.PROBLEMS : Exit.FINE;
     } catch (IOException e) {
@@ -141,13 +141,22 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
     }
   }
 
-  private void printText(Bound bound, RunTarget target, Planning.Result foreseen, List<String> estimate) {
-    var screen = environment.outScreen(options.policy().colour());
+  private Planning.Result printWhilePlanning(Planning run, Bound bound, RunTarget target) {
     var text = environment.out();
     text.println(bound.program().title());
     target.practice().ifPresent(text::println);
     text.println();
-    PlanText.lines(foreseen.plan(), screen, options.policy().verbosity() > 0).forEach(text::println);
+    text.flush();
+    var printer = new PlanPrinter(text, environment.outScreen(options.policy().colour()),
+        options.policy().verbosity() > 0);
+    var foreseen = run.execute(printer::update);
+    printer.finish(foreseen.plan());
+    return foreseen;
+  }
+
+  private void printSummary(Bound bound, Planning.Result foreseen, List<String> estimate) {
+    var screen = environment.outScreen(options.policy().colour());
+    var text = environment.out();
     text.println();
     var summary = summary(bound, foreseen);
     foreseen.failure().ifPresent(failure -> text.println(options.policy().verbosity() > 0

@@ -73,28 +73,56 @@ public final class Show {
    * @param content String, Boolean, a number, List, Map, or null
    */
   private static String json(Object content) {
-    return switch (content) {
-      case String text -> quoted(text);
-      case List<?> items -> items.stream().map(Show::json).collect(Collectors.joining(",", "[", "]"));
-      case Map<?, ?> entries -> entries.entrySet().stream()
-          .map(entry -> quoted(entry.getKey().toString()) + ":" + json(entry.getValue()))
-          .collect(Collectors.joining(",", "{", "}"));
-      case null -> "null";
-      case Object plain -> plain.toString();
-    };
+    var text = new StringBuilder();
+    addJson(content, text);
+    return text.toString();
   }
 
-  private static String quoted(String text) {
-    var quoted = new StringBuilder("\"");
-    for (char c : text.toCharArray()) {
-      switch (c) {
-        case '"', '\\' -> quoted.append('\\').append(c);
-        case '\n' -> quoted.append("\\n");
-        case '\r' -> quoted.append("\\r");
-        case '\t' -> quoted.append("\\t");
-        default -> quoted.append(c < ' ' ? "\\u%04x".formatted((int) c) : String.valueOf(c));
+  private static void addJson(Object content, StringBuilder text) {
+    if (content instanceof String string) {
+      addQuoted(string, text);
+    } else if (content instanceof List<?> items) {
+      text.append('[');
+      var separator = "";
+      for (var item : items) {
+        addJson(item, text.append(separator));
+        separator = ",";
+      }
+      text.append(']');
+    } else if (content instanceof Map<?, ?> entries) {
+      text.append('{');
+      var separator = "";
+      for (var entry : entries.entrySet()) {
+        addQuoted(entry.getKey().toString(), text.append(separator));
+        addJson(entry.getValue(), text.append(':'));
+        separator = ",";
+      }
+      text.append('}');
+    } else {
+      text.append(content);
+    }
+  }
+
+  private static void addQuoted(String string, StringBuilder text) {
+    text.append('"');
+    int copied = 0;
+    for (int i = 0; i < string.length(); i++) {
+      char c = string.charAt(i);
+      if (c < ' ' || c == '"' || c == '\\') {
+        text.append(string, copied, i).append(escaped(c));
+        copied = i + 1;
       }
     }
-    return quoted.append('"').toString();
+    text.append(string.substring(copied)).append('"');
+  }
+
+  private static String escaped(char c) {
+    return switch (c) {
+      case '"', '\\' -> "\\" + c;
+      case '\n' -> "\\n";
+      case '\r' -> "\\r";
+      case '\t' -> "\\t";
+      default -> "\\u%04x".formatted((int) c);
+    };
   }
 }

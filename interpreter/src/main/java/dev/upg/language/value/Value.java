@@ -2,10 +2,12 @@ package dev.upg.language.value;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.AbstractList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -86,12 +88,29 @@ public sealed interface Value {
 
   record Items(List<Value> values) implements Value {
     public Items {
-      values = values instanceof TextLines ? values : List.copyOf(values);
+      if (!(values instanceof LongList)) {
+        values = values.size() < LongList.SHORTEST ? List.copyOf(values) : new LongList(List.copyOf(values));
+      }
     }
 
     /** Those of {@link String#lines}. */
     public static Items ofLines(String text) {
-      return new Items(new TextLines(text));
+      return new Items(new LongList(new TextLines(text)));
+    }
+
+    /** A list whose items are made when they are used. {@code item} must be pure. */
+    public static Items ofIndexes(int size, IntFunction<Value> item) {
+      return new Items(new LongList(new AbstractList<>() {
+        @Override
+        public Value get(int index) {
+          return item.apply(index);
+        }
+
+        @Override
+        public int size() {
+          return size;
+        }
+      }));
     }
 
     public static Items ofTexts(List<String> texts) {

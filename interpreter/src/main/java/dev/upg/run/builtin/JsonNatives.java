@@ -175,11 +175,9 @@ final class JsonNatives {
 
   private static Value items(NativeCall call) throws NativeFailure {
     var json = json(call);
-    var items = new ArrayList<Value>();
-    for (var item : narrow(json, List.class, "an array")) {
-      items.add(new Value.Json(Optional.ofNullable(item), json.path() + "[" + items.size() + "]"));
-    }
-    return new Value.Items(items);
+    List<?> items = narrow(json, List.class, "an array");
+    return Value.Items.ofIndexes(items.size(),
+        index -> new Value.Json(Optional.ofNullable(items.get(index)), json.path() + "[" + index + "]"));
   }
 
   private static Value entries(NativeCall call) throws NativeFailure {

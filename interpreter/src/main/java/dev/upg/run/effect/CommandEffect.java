@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 
 /** A shell command on a node. One that changes the node runs there as a job, which outlives the connection. */
 public final class CommandEffect extends Effect<Failure> {
+  /** The type of its value. */
+  public static final String RESULT = "command_result";
   /** Not a field of the language: of a change that is only planned, what it answers can't be counted. */
   public static final String KNOWN_AFTER = "(known after)";
 
@@ -96,7 +98,7 @@ public final class CommandEffect extends Effect<Failure> {
     var output = "(known after " + change + ")";
     var fields = fields(new Answer.OfCommand(request.accept().iterator().next(), output, output, false));
     fields.put(KNOWN_AFTER, Value.text(change));
-    return new Value.Fields("command_result", fields);
+    return new Value.Fields(RESULT, fields);
   }
 
   @Override
@@ -110,7 +112,7 @@ public final class CommandEffect extends Effect<Failure> {
 
   @Override
   public Optional<Value> value(Answer answer, Span at) {
-    return answer.exitStatus().map(code -> new Value.Fields("command_result", switch (Results.usable(answer)) {
+    return answer.exitStatus().map(code -> new Value.Fields(RESULT, switch (Results.usable(answer)) {
       case Answer.OfCommand result -> fields(result);
       case Answer.OnlyCode result -> IncompleteOutput.fields(result, node().name());
       default -> Map.of("code", new Value.Int(code));

@@ -67,6 +67,11 @@ public abstract sealed class Effect<X extends Exception> permits CommandEffect, 
   /** Equal for two effects that ask the same. */
   abstract Object question();
 
+  /** Equal for two effects that get the same answer if both get one. Their timeouts may differ. */
+  Object subject() {
+    return question();
+  }
+
   /** All that it sends. */
   abstract List<String> parts();
 

@@ -15,6 +15,7 @@ import dev.upg.run.journal.Place;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -29,7 +30,7 @@ import java.util.function.Supplier;
 public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> beforeChange,
     Function<Place, Optional<String>> target) implements Effects {
   /** For conditions, which the checker has found to change nothing. */
-  public static Effects readOnly(RunServices run) {
+  public static LiveEffects readOnly(RunServices run) {
     return new LiveEffects(run, (node, at) -> {
       throw new IllegalStateException("a change of " + node.name() + " where only probes may run");
     }, key -> Optional.empty());
@@ -55,6 +56,19 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     }
     var answer = ask(effect, site, at);
     run.ledger().results().probed(key, request, position.purpose(), effect.toRecord(answer));
+    return effect.value(answer, at).orElseThrow();
+  }
+
+  /** Like {@link #look}, without a journal. It sends no probe whose answer is in {@code known}, and adds the others. */
+  public <X extends Exception> Value lookOnce(Effect<X> effect, Map<Object, Answer> known, Site site, Span at)
+      throws X {
+    run.stopping().checkpoint(site);
+    run.ledger().verdicts().probed(site.position(), effect.request(run));
+    var answer = known.get(effect.subject());
+    if (answer == null) {
+      answer = ask(effect, site, at);
+      known.put(effect.subject(), answer);
+    }
     return effect.value(answer, at).orElseThrow();
   }
 

@@ -69,6 +69,11 @@ public final class NativeEffect extends Effect<NativeFailure> {
   }
 
   @Override
+  Object subject() {
+    return List.of(node(), text(), arguments.stream().filter(argument -> !(argument instanceof Value.Time)).toList());
+  }
+
+  @Override
   List<String> parts() {
     return Stream.concat(Stream.of(text()), unshown.stream()).toList();
   }

@@ -47,6 +47,12 @@ public final class PlanAnswers {
       times.merge(question, 1, Integer::sum);
     }
 
+    /** A wait expects the cluster to change by itself. */
+    @Override
+    public void beforeSleep() {
+      answers.clear();
+    }
+
     @Override
     public Optional<PlanAnswers> plan() {
       return Optional.of(PlanAnswers.this);

@@ -69,6 +69,16 @@ public final class AskedAhead implements AutoCloseable {
     });
   }
 
+  /** The values of expressions that don't depend on each other. */
+  static List<Value> all(List<Expression> expressions, Frame frame) {
+    var indexes = IntStream.range(0, expressions.size()).<Value>mapToObj(Value.Int::new).toList();
+    BiConsumer<Value, Frame> work = (index, at) -> Evaluator.evaluate(expressions.get(indexes.indexOf(index)), at);
+    try (var ahead = new AskedAhead(indexes, work, frame, true)) {
+      return IntStream.range(0, expressions.size())
+          .mapToObj(i -> Evaluator.evaluate(expressions.get(i), ahead.of(i, frame))).toList();
+    }
+  }
+
   private static boolean isWorthIt(List<Value> items, Expression asked, Frame frame) {
     return items.size() > 1 && frame.program().sideBySide().most() > 1
         && (LookingParts.looks(asked, frame.module()) || LookingParts.usesLambdas(asked, frame.environment()));

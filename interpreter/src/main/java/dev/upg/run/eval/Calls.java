@@ -106,6 +106,9 @@ public final class Calls {
       case Declaration.Function declared when function.signature().kind() == Signature.Kind.PROBE
           && declared.span().file().name().startsWith(Library.PREFIX) ->
         frame.observing(observed -> interpreted(function, declared, arguments, call, observed));
+      case Declaration.Function declared when ParsedResponses.isParser(function, arguments.values()) ->
+        frame.program().parsed().get(function, arguments.values().getFirst(),
+            () -> interpreted(function, declared, arguments, call, frame));
       case Declaration.Function declared -> interpreted(function, declared, arguments, call, frame);
       case Declaration other -> throw new IllegalStateException("not callable: " + function.qualifiedName());
     };
@@ -228,8 +231,9 @@ public final class Calls {
         return asDeclared(function, nativeCall.compute(java, arguments));
       }
       return function.signature().kind() == Signature.Kind.PROBE && at.position().recorded()
-          ? look(function, java, arguments, nativeCall, at, call.span())
-          : java.call(nativeCall);
+          && frame.context().interpreter().recordsProbes()
+              ? look(function, java, arguments, nativeCall, at, call.span())
+              : java.call(nativeCall);
     } catch (NativeFailure e) {
       var diagnostic = Diagnostic.failed(Code.BAD_VALUE, e.getMessage(),
           call.span(), "`" + function.qualifiedName() + "` failed");

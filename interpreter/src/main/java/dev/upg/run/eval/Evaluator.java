@@ -182,7 +182,10 @@ public final class Evaluator {
         var left = evaluate(binary.left(), frame);
         yield left instanceof Value.None ? evaluate(binary.right(), frame) : left;
       }
-      case ADD, SUBTRACT, MULTIPLY, DIVIDE, EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL, IN,
+      case ADD -> PreflightSums.isOne(binary, frame)
+          ? PreflightSums.evaluate(binary, frame)
+          : Arithmetic.apply(binary, evaluate(binary.left(), frame), evaluate(binary.right(), frame));
+      case SUBTRACT, MULTIPLY, DIVIDE, EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL, IN,
           NOT_IN, MATCHES ->
         Arithmetic.apply(binary, evaluate(binary.left(), frame), evaluate(binary.right(), frame));
     };

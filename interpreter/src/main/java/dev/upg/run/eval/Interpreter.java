@@ -24,6 +24,11 @@ public interface Interpreter {
   /** A node's version before or after its upgrade. */
   void versionSeen(String node, Optional<String> before, Optional<String> after, Site site);
 
+  /** Whether the answers of probes are journaled. */
+  default boolean recordsProbes() {
+    return true;
+  }
+
   /** Stores a note of the library. Only a run does. */
   default void note(String key, String value) {}
 

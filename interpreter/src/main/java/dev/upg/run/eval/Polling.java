@@ -21,11 +21,14 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.lang3.ObjectUtils;
 
 /** One {@code wait until} at work: it checks the condition, runs what it repeats, and gives up in time. */
 public final class Polling {
   /** How often a wait looks that doesn't say. */
   private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(1);
+  /** The first pause is a quarter of the interval, but at most this. */
+  private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
   private final WaitUntil wait;
   private final Frame frame;
@@ -40,6 +43,7 @@ public final class Polling {
   private final Watch watch;
   private Observation observation = Observation.NONE;
   private int polls;
+  private Duration lastCheckTook = Duration.ZERO;
   private Optional<Value> returned = Optional.empty();
   private long inARow;
   private boolean hasBegun;
@@ -136,17 +140,36 @@ public final class Polling {
         continue;
       }
       if (wait.repeating().isPresent() && inARow == 0 && !clock.awake().isBefore(nextNudge)) {
-        nextNudge = clock.awake().plus(nudgeEvery);
+        var due = clock.awake().plus(nudgeEvery);
         // The block must not use answers that are older than the check's.
         observation.close();
         returned = frame.at(frame.position().settling()).run(wait.repeating().get().body());
         if (returned.isPresent()) {
           return false;
         }
+        // An early check must not repeat the block before it has had an interval to take effect.
+        nextNudge = ObjectUtils.max(due, clock.awake().plus(every));
       }
-      var rest = timeout.minus(elapsed());
-      frame.sleep(rest.compareTo(every) < 0 ? rest : every);
+      var pause = ObjectUtils.min(pause(), timeout.minus(elapsed()));
+      var untilNudge = Duration.between(clock.awake(), nextNudge);
+      frame.sleep(inARow == 0 && checksEarly() && untilNudge.isPositive() ? ObjectUtils.min(pause, untilNudge) : pause);
     }
+  }
+
+  private boolean checksEarly() {
+    return frame.program().sideBySide().checksEarly();
+  }
+
+  /**
+   * The pauses double until they reach the interval, so a condition that soon holds is noticed soon. None is shorter than the check before it,
+   * which spares a slow node. Checks that must pass in a row are a whole interval apart.
+   */
+  private Duration pause() {
+    if (inARow > 0 || !checksEarly()) {
+      return every;
+    }
+    var first = ObjectUtils.min(every.dividedBy(4), FIRST_PAUSE);
+    return ObjectUtils.min(ObjectUtils.max(first, elapsed(), lastCheckTook), every);
   }
 
   /** A host that doesn't answer leaves the condition unknown; the wait asks again, up to its limit. */
@@ -154,6 +177,7 @@ public final class Polling {
     polls++;
     watch.watched().forget();
     observation = frame.freshObservation();
+    var began = clock.awake();
     try {
       boolean held = Evaluator.holds(wait.condition(), watch.frame().in(observation));
       if (held) {
@@ -173,6 +197,8 @@ public final class Polling {
       lastFailure = Optional.of(failure);
       values = new LinkedHashMap<>(Map.of(RunEvent.WaitPolled.NOT_KNOWN, failure.getMessage()));
       return false;
+    } finally {
+      lastCheckTook = Duration.between(began, clock.awake());
     }
   }
 

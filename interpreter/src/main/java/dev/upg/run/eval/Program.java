@@ -19,10 +19,12 @@ import java.util.stream.Stream;
  * @param checks the conditions that have been classified, each with the value with which it passes
  * @param earlier by node, the notes of earlier runs, the latest first
  * @param down what {@link DownNodes} starts with; empty where it doesn't apply
+ * @param parsed what the library has made of recent responses
  */
 public record Program(Bound bound, Map<String, NativeFunction> natives, Environment globals, HomeFolders homes,
     SideBySide sideBySide, Changes changes, Map<Map.Entry<Span, Boolean>, CheckMeaning> checks,
-    Function<String, Stream<Discovery.Earlier>> earlier, Optional<DownNodes.Start> down, Doubts doubts) {
+    Function<String, Stream<Discovery.Earlier>> earlier, Optional<DownNodes.Start> down, Doubts doubts,
+    ParsedResponses parsed) {
   /** So many nodes are probed at the same time for the items of a list: as many as log in at once. */
   public static final int AT_ONCE = 32;
 
@@ -32,13 +34,13 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
 
   public Program(Bound bound, Map<String, NativeFunction> natives, int atOnce) {
     this(bound, natives, new Environment(), new HomeFolders(bound.program()),
-        new SideBySide(atOnce, !bound.program().hasOtherLibrary()),
+        new SideBySide(atOnce, !bound.program().hasOtherLibrary(), !bound.program().hasOtherLibrary()),
         new Changes(bound.program().module()), new ConcurrentHashMap<>(), node -> Stream.empty(), DownNodes.of(bound),
-        new Doubts());
+        new Doubts(), new ParsedResponses());
   }
 
   public Program after(Function<String, Stream<Discovery.Earlier>> runs) {
-    return new Program(bound, natives, globals, homes, sideBySide, changes, checks, runs, down, doubts);
+    return new Program(bound, natives, globals, homes, sideBySide, changes, checks, runs, down, doubts, parsed);
   }
 
   /** The most probes that may run at the same time. */
@@ -47,14 +49,21 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
   }
 
   public Program oneAtATime() {
-    return new Program(bound, natives, globals, homes, new SideBySide(1, sideBySide.shares()), changes, checks,
-        earlier, down, doubts);
+    return probing(new SideBySide(1, sideBySide.shares(), sideBySide.checksEarly()));
+  }
+
+  /** A wait checks only at its interval, as the tests of 0.3.0 expect. */
+  public Program withoutEarlyChecks() {
+    return probing(new SideBySide(sideBySide.most(), sideBySide.shares(), false));
   }
 
   /** Sends every probe that is evaluated, one at a time, as the tests of 0.2.0 list them. */
   public Program withoutSharing() {
-    return new Program(bound, natives, globals, homes, new SideBySide(1, false), changes, checks, earlier, down,
-        doubts);
+    return probing(new SideBySide(1, false, false));
+  }
+
+  private Program probing(SideBySide how) {
+    return new Program(bound, natives, globals, homes, how, changes, checks, earlier, down, doubts, parsed);
   }
 
   /** Where a failure of the whole run points. */
@@ -68,10 +77,11 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
    * @param most how many nodes it probes at the same time for the items of lists
    * @param free held by each thread that does so
    * @param shares whether an observation sends an equal probe once; an older library relies on the order of its probes
+   * @param checksEarly whether a wait starts with shorter pauses than its interval
    */
-  record SideBySide(int most, Semaphore free, boolean shares) {
-    SideBySide(int most, boolean shares) {
-      this(most, new Semaphore(most), shares);
+  record SideBySide(int most, Semaphore free, boolean shares, boolean checksEarly) {
+    SideBySide(int most, boolean shares, boolean checksEarly) {
+      this(most, new Semaphore(most), shares, checksEarly);
     }
   }
 }

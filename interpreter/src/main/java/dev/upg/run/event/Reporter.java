@@ -112,6 +112,10 @@ public final class Reporter {
     secrets.keep(new Value.Secret(password));
   }
 
+  public boolean hasSecrets() {
+    return !secrets.isEmpty();
+  }
+
   /** For a hash that must be the same on a resume, whether or not a sudo password is known by then. */
   public String hideInputs(String text) {
     return inputs.hide(text);

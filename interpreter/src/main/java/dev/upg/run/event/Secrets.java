@@ -84,6 +84,10 @@ final class Secrets {
     return encoded.substring(first, last);
   }
 
+  synchronized boolean isEmpty() {
+    return texts.isEmpty();
+  }
+
   String hide(String text) {
     return occurrences.orElseGet(this::prepare).replaceIn(text, "<hidden>");
   }

@@ -5,6 +5,7 @@ import dev.upg.language.value.Show;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.effect.Failure;
+import dev.upg.run.effect.Observation;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.event.ClusterStatus;
@@ -90,7 +91,7 @@ final class FinalHealthCheck {
 
   /** Makes only these probes, and records nothing. */
   List<StoppedServer> findStopped(List<StoppedProbe> probes) {
-    ask(List.copyOf(probes), false);
+    ask(List.copyOf(probes), false, Optional.empty());
     return foundBy(probes);
   }
 
@@ -124,7 +125,7 @@ final class FinalHealthCheck {
         owners.addAll(Collections.nCopies(own.size(), node.name()));
       }
     }
-    var answers = ask(Stream.concat(checks.stream(), stopped.stream()).toList(), true);
+    var answers = ask(Stream.concat(checks.stream(), stopped.stream()).toList(), true, Optional.empty());
     var failing = new LinkedHashMap<String, String>();
     for (int i = ofCluster.size(); i < checks.size(); i++) {
       var node = owners.get(i - ofCluster.size());
@@ -186,7 +187,9 @@ final class FinalHealthCheck {
 
   /** Reports the checks of nodes that no longer hold or can't be made; not those for which there was no time. */
   void reportFailing(List<HealthCheck> ofNodes) {
-    var answers = ask(ofNodes, false);
+    // Each of them may probe the whole cluster.
+    var shared = ofNodes.stream().findFirst().map(check -> check.frame().in(Observation.NONE).freshObservation());
+    var answers = ask(ofNodes, false, shared);
     for (int i = 0; i < answers.size(); i++) {
       var answer = answers.get(i);
       if (answer.what != Kind.HEALTHY && !answer.text.isEmpty()) {
@@ -196,10 +199,15 @@ final class FinalHealthCheck {
     }
   }
 
-  /** Side by side. A check for which there was no time is unknown, and has a text only if {@code explainsLate}. */
-  private List<Answer> ask(List<HealthCheck> checks, boolean explainsLate) {
+  /**
+   * Side by side. A check for which there was no time is unknown, and has a text only if {@code explainsLate}.
+   *
+   * @param shared the observation in which they send an equal probe once
+   */
+  private List<Answer> ask(List<HealthCheck> checks, boolean explainsLate, Optional<Observation> shared) {
     var threads = Executors.newFixedThreadPool(atOnce, Thread.ofVirtual().name("upg-last-look").factory());
-    var answers = checks.stream().map(check -> CompletableFuture.supplyAsync(() -> ask(check), threads)).toList();
+    var answers = checks.stream().map(check -> CompletableFuture.supplyAsync(() -> ask(check, shared), threads))
+        .toList();
     String why;
     try {
       CompletableFuture.anyOf(CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new)), cancelled)
@@ -223,12 +231,13 @@ final class FinalHealthCheck {
     return results;
   }
 
-  private Answer ask(HealthCheck check) {
+  private Answer ask(HealthCheck check, Optional<Observation> shared) {
     run.clock().atWork(1);
     try {
       var context = Executor.readOnly(check.frame().context().program(),
           run.afterwards(heard(), check instanceof StatusProbe));
-      var finding = check.ask(check.frame().in(context).shield().unrecorded());
+      var frame = check.frame().in(context).shield().unrecorded();
+      var finding = check.ask(shared.map(frame::in).orElse(frame));
       return finding.problem()
           .map(why -> new Answer(Kind.UNHEALTHY, check.title() + (why.isEmpty() ? "" : ": " + why),
               finding.covered()))

@@ -1,6 +1,8 @@
 package dev.upg.run.plan;
 
 import dev.upg.run.eval.Interpreter.Traced;
+import dev.upg.run.journal.Answer;
+import dev.upg.run.plan.PlanItem.Block;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -10,15 +12,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What a plan has come to: the items so far, and what is known of the values. Whatever is looked at after the first change counts
  * as of now; so does what is computed from it. Of one thread.
  */
 final class Foresight {
-  private final Deque<List<PlanItem>> open = new ArrayDeque<>();
+  /** The blocks whose first lines can be shown while the rest is being planned. */
+  private static final Set<Block.Kind> OUTLINE = Set.of(Block.Kind.LOOP, Block.Kind.SCOPE, Block.Kind.GUARD);
+
+  private record Open(Function<List<PlanItem>, PlanItem> block, List<PlanItem> items) {
+    /** A scope has its texts once its {@code enter} is planned. */
+    boolean canBeShown() {
+      return block.apply(List.of()) instanceof Block empty && OUTLINE.contains(empty.kind())
+          && (empty.kind() != Block.Kind.SCOPE || !items.isEmpty());
+    }
+  }
+
+  private final List<PlanItem> top = new ArrayList<>();
+  /** The innermost first. */
+  private final Deque<Open> open = new ArrayDeque<>();
+  private final Consumer<Supplier<Plan>> progress;
+  /** What the library's probes have found since the first change. Thread-safe. */
+  private final Map<Object, Answer> answers;
   /** For each evaluation that is under way, the innermost first: the change after which its value is certain. */
   private final Deque<Optional<String>> traces = new ArrayDeque<>();
   /** The conditions, as of now, on whose account the plan is where it is. */
@@ -29,13 +50,19 @@ final class Foresight {
   /** The last change that may alter a node's files or rights. The empty key stands for all nodes. */
   private final Map<Optional<String>, String> alterations = new HashMap<>();
 
-  Foresight() {
-    open.push(new ArrayList<>());
+  /** @param progress is called whenever the plan's settled beginning has grown, with a way to get that */
+  Foresight(Consumer<Supplier<Plan>> progress) {
+    this(progress, new ConcurrentHashMap<>());
+  }
+
+  private Foresight(Consumer<Supplier<Plan>> progress, Map<Object, Answer> answers) {
+    this.progress = progress;
+    this.answers = answers;
   }
 
   /** For what is asked ahead: there, too, what is looked at counts as of now. */
   Foresight ahead() {
-    var next = new Foresight();
+    var next = new Foresight(settled -> {}, answers);
     next.staged.addAll(staged);
     next.alterations.putAll(alterations);
     next.lastChange = lastChange;
@@ -46,20 +73,32 @@ final class Foresight {
   private record Way(String since, boolean isChosen) {}
 
   Plan plan() {
-    return new Plan(open.getLast());
+    var items = List.<PlanItem>of();
+    for (var around : open) {
+      items = List.of(around.block().apply(Stream.concat(around.items().stream(), items.stream()).toList()));
+    }
+    return new Plan(Stream.concat(top.stream(), items.stream()).toList());
   }
 
   void tell(PlanItem item) {
-    open.peek().add(item);
+    (open.isEmpty() ? top : open.peek().items()).add(item);
+    reportProgress();
+  }
+
+  private void reportProgress() {
+    if (open.stream().allMatch(Open::canBeShown)) {
+      progress.accept(this::plan);
+    }
   }
 
   /** Whatever is told meanwhile goes into a block. */
   <T> T block(Function<List<PlanItem>, PlanItem> block, Supplier<T> work) {
-    open.push(new ArrayList<>());
+    open.push(new Open(block, new ArrayList<>()));
     try {
+      reportProgress();
       return work.get();
     } finally {
-      var items = open.pop();
+      var items = open.pop().items();
       tell(block.apply(List.copyOf(items)));
     }
   }
@@ -72,6 +111,14 @@ final class Foresight {
   /** @param name the change, as people call it */
   void changed(String name) {
     lastChange = Optional.of(name);
+  }
+
+  boolean hasChange() {
+    return lastChange.isPresent();
+  }
+
+  Map<Object, Answer> answers() {
+    return answers;
   }
 
   /** A change may alter its own node and the one whose turn it is. Outside of a turn, it may alter any. */

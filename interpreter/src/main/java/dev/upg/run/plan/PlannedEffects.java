@@ -13,6 +13,8 @@ import dev.upg.run.effect.LiveEffects;
 import dev.upg.run.effect.NativeEffect;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Site;
+import dev.upg.run.journal.Answer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.lang3.StringUtils;
@@ -25,7 +27,11 @@ record PlannedEffects(RunServices run, Foresight foresight) implements Effects {
   @Override
   public <X extends Exception> Value look(Effect<X> effect, Site site, Span at) throws X {
     foresight.looked();
-    return LiveEffects.readOnly(run).look(effect, site, at);
+    // After a change, no answer is certain, and nothing has happened that the library could notice by probing again.
+    var known = foresight.hasChange() && LibrarySource.contains(at)
+        ? foresight.answers()
+        : new HashMap<Object, Answer>();
+    return LiveEffects.readOnly(run).lookOnce(effect, known, site, at);
   }
 
   @Override

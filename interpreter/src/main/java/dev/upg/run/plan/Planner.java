@@ -55,10 +55,13 @@ final class Planner implements Interpreter {
   private final RunServices run;
   private final Reporter reporter;
   private final Foresight foresight;
+  /** Whether it only sends probes ahead of the planner whose items count. */
+  private final boolean isAhead;
   private final Set<String> confirmed = new HashSet<>();
   private final Map<String, String> firsts = new ConcurrentHashMap<>();
 
-  private Planner(Program program, RunServices run, Foresight foresight) {
+  private Planner(Program program, RunServices run, Foresight foresight, boolean isAhead) {
+    this.isAhead = isAhead;
     this.program = program;
     this.run = run;
     this.reporter = run.reporter();
@@ -66,12 +69,21 @@ final class Planner implements Interpreter {
   }
 
   static Context context(Program program, RunServices run, Foresight foresight) {
-    return new Context(program, run, new PlannedEffects(run, foresight), new Planner(program, run, foresight));
+    return new Planner(program, run, foresight, false).context();
+  }
+
+  private Context context() {
+    return new Context(program, run, new PlannedEffects(run, foresight), this);
   }
 
   @Override
   public Context ahead() {
-    return context(program, run.ahead(), foresight.ahead());
+    return new Planner(program, run.ahead(), foresight.ahead(), true).context();
+  }
+
+  @Override
+  public boolean recordsProbes() {
+    return false;
   }
 
   @Override
@@ -388,10 +400,12 @@ final class Planner implements Interpreter {
         && wait.repeating().isEmpty();
     boolean waits = isFalse && polling.timeout().compareTo(LONGEST_WAIT) <= 0;
     var holds = waits ? Optional.of(polling.run()) : looked.value().filter(any -> polling.wasAnswered());
+    // What the library repeats may be as long as the cluster has partitions, and mostly probes what its condition has.
+    boolean omitsBlock = wait.repeating().isEmpty() || (isAhead && frame.isInLibrary());
     foresight.block(
         nudges -> new PlanItem.Wait(reporter.hideSecrets(polling.condition()), polling.text(), frame.isInLibrary(),
             polling.times(), polling.every(), polling.timeout(), polling.values(), holds, nudges, since),
-        () -> holds.orElse(false) && since.isEmpty() || wait.repeating().isEmpty()
+        () -> holds.orElse(false) && since.isEmpty() || omitsBlock
             ? Optional.<Value>empty()
             : foresight.onWay(Optional.of(since.orElse("its condition is checked")),
                 () -> frame.run(wait.repeating().get().body())));

@@ -20,6 +20,8 @@ import dev.upg.run.state.Recording;
 import dev.upg.transport.host.Connector;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Finds out what a run would do, and changes nothing. */
 public final class Planning implements Stoppable {
@@ -54,7 +56,7 @@ public final class Planning implements Stoppable {
   public List<ListedPorts> listServers() {
     run.stopping().entered(Thread.currentThread(), false);
     try {
-      var top = Globals.firstFrame(Planner.context(program, run, new Foresight()));
+      var top = Globals.firstFrame(Planner.context(program, run, new Foresight(settled -> {})));
       return program.bound().program().groups().values().stream().flatMap(group -> ListedPorts.of(group, top).stream())
           .toList();
     } catch (Failure | Stopped | Unexpected incomplete) {
@@ -66,7 +68,12 @@ public final class Planning implements Stoppable {
   }
 
   public Result execute() {
-    var foresight = new Foresight();
+    return execute(settled -> {});
+  }
+
+  /** @param progress is called whenever more of the plan is settled, with a way to get all of that during the call */
+  public Result execute(Consumer<Supplier<Plan>> progress) {
+    var foresight = new Foresight(progress);
     run.stopping().entered(Thread.currentThread(), false);
     Optional<Diagnostic> failure = Optional.empty();
     try {

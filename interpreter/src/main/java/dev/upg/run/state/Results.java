@@ -14,11 +14,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,7 +32,12 @@ public final class Results {
   private static final int LARGE = 16 * 1024;
   /** Not a type of the language: its field {@code name} refers to a list of nodes. */
   private static final String SHARED = "(list)";
+  private static final int COMPRESSIONS = 8;
 
+  private record Compression(Object source, Answer stored) {}
+
+  /** The most recent first. */
+  private final Deque<Compression> compressed = new ConcurrentLinkedDeque<>();
   private final Ledger ledger;
   private final Reporter reporter;
   private final Map<String, String> files = new ConcurrentHashMap<>();
@@ -109,9 +116,28 @@ public final class Results {
   }
 
   public void probed(Place at, Request request, Position.Purpose purpose, Answer answer) {
-    var stored = stored(answer);
+    var stored = storedProbe(answer);
     ledger.write(now -> new Entry.Look(now, at, stored, Optional.of(request.digest()),
         Optional.of(purpose.owner()), Optional.of(purpose.use())));
+  }
+
+  /** Several probes in a row often share one answer, and masking and compressing a large one is slow. */
+  @SuppressWarnings("ReferenceEquality")
+  private Answer storedProbe(Answer answer) {
+    Object source = answer instanceof Answer.OfValue(var value) ? value : answer;
+    for (var known : compressed) {
+      if (known.source() == source) {
+        return known.stored();
+      }
+    }
+    var stored = stored(answer);
+    if (stored instanceof Answer.Compressed) {
+      compressed.addFirst(new Compression(source, stored));
+      while (compressed.size() > COMPRESSIONS) {
+        compressed.pollLast();
+      }
+    }
+    return stored;
   }
 
   /** Records how a statement has ended: with what it returned, if anything. A resume keeps that as long as it would keep a probe's answer. */
@@ -205,8 +231,11 @@ public final class Results {
   }
 
   private boolean isSecret(Value part) {
-    return part instanceof Value.Secret || (isText(part)
-        && !reporter.hideSecrets(part.show()).equals(part.show()));
+    if (!isText(part) || !reporter.hasSecrets()) {
+      return part instanceof Value.Secret;
+    }
+    var text = part.show();
+    return !reporter.hideSecrets(text).equals(text);
   }
 
   /** Stays masked if it can't be decrypted. */

@@ -32,6 +32,8 @@ public final class PlanText {
   /** Of the current loop; see {@link Roles}. */
   private String role = "";
   private final List<String> lines = new ArrayList<>();
+  /** The index of the last line that lists nodes with the same steps. */
+  private int alikeAt = -1;
 
   private PlanText(Screen screen, boolean whole) {
     this.screen = screen;
@@ -43,6 +45,16 @@ public final class PlanText {
     var text = new PlanText(screen, whole);
     text.add(plan.items(), 0);
     return text.lines;
+  }
+
+  /** The lines with which those of the whole plan will begin, given its beginning. */
+  public static List<String> firstLines(Plan beginning, Screen screen, boolean whole) {
+    var text = new PlanText(screen, whole);
+    text.add(beginning.items(), 0);
+    // The next node may join that line.
+    return text.alikeAt >= 0 && text.alikeAt == text.lines.size() - 1
+        ? text.lines.subList(0, text.alikeAt)
+        : text.lines;
   }
 
   private void add(List<PlanItem> items, int depth) {
@@ -181,6 +193,7 @@ public final class PlanText {
         }
         if (!alike.isEmpty()) {
           var text = Names.of(alike) + ": the same steps as " + Roles.label(model.title(), role);
+          alikeAt = lines.size();
           line(depth, Mark.BEGINS, Style.BOLD, Cells.oneLine(text), "", Optional.empty());
         }
       }

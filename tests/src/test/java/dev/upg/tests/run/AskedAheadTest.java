@@ -179,6 +179,20 @@ final class AskedAheadTest {
   }
 
   @Test
+  void theChecksOfAPreflightProbeTogether() {
+    var both = new CountDownLatch(2);
+    var happened = run(bound("preflight.upg"), 32, List.of(), (node, command) -> {
+      if (List.of("rights", "health").contains(command)) {
+        both.countDown();
+        assertTrue(both.await(LIMIT.toSeconds(), TimeUnit.SECONDS), "asked one after the other");
+      }
+      return "yes";
+    });
+    assertEquals(Outcome.SUCCEEDED, happened.outcome(), happened.told()::toString);
+    assertEquals(0, both.getCount());
+  }
+
+  @Test
   void aPlanAsksForAllNodesOfALoopAtOnce() {
     var crowd = new Crowd();
     var changes = new ArrayList<RunEvent>();

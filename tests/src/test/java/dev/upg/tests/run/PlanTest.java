@@ -9,6 +9,7 @@ import dev.upg.language.diagnostic.Renderer;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.plan.Plan;
 import dev.upg.run.plan.Planning;
 import dev.upg.show.view.PlanText;
 import dev.upg.show.view.Screen;
@@ -56,8 +57,16 @@ final class PlanTest {
             changes.add(event);
           }
         });
-    var foreseen = run.execute();
+    var beginnings = new ArrayList<Plan>();
+    var foreseen = run.execute(beginning -> beginnings.add(beginning.get()));
     assertEquals(List.of(), changes);
+    for (boolean whole : List.of(false, true)) {
+      var all = PlanText.lines(foreseen.plan(), Screen.plain(true), whole);
+      for (var beginning : beginnings) {
+        var first = PlanText.firstLines(beginning, Screen.plain(true), whole);
+        assertEquals(all.subList(0, first.size()), first, "a line that was printed early has changed");
+      }
+    }
     if (foreseen.failure().isEmpty() && file.startsWith(FOLDER)) {
       assertEquals(HandClock.START, clock.now(), "a plan waits only for a preflight");
     }

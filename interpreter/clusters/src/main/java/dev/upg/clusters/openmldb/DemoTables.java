@@ -43,8 +43,8 @@ final class DemoTables {
     return internal(11, "__PRE_AGG_DB", "pre_orders", 40, 90, 0, 8646, tablets.get(2) + "*", tablets.get(0));
   }
 
-  static Table big(List<String> tablets) {
-    return new Table(12, "demo_db", "big", false, 3, 100, 0, spread(12, 200, tablets));
+  static Table big(List<String> tablets, int partitions) {
+    return new Table(12, "demo_db", "big", false, 3, 100, 0, spread(12, partitions, tablets));
   }
 
   static Table withTwoIndexes(List<String> tablets) {

@@ -61,7 +61,8 @@ final class Fault {
       "the first three operations of this type fail", "fewer than three ran");
   static final FaultKind AGGREGATES_APART = ALL.add("aggregates-apart",
       "a pre-aggregation table isn't on the tablets of its base table", "");
-  static final FaultKind MANY_PARTITIONS = ALL.add("many-partitions", "a table has 200 partitions", "");
+  static final FaultKind MANY_PARTITIONS = ALL.add("many-partitions",
+      oneOf("COUNT", "200", List.of("20", "200", "2000")), "a table has this many partitions", "");
   static final FaultKind TWO_INDEXES = ALL.add("two-indexes",
       "a table has two indexes, so a refused row can be half stored", "");
   static final FaultKind BUSY = ALL.add("busy", "leader changes and their requests are slow", "");

@@ -88,9 +88,8 @@ public record OpenmldbLayout(Build from, Build to) implements Layout {
   OpenmldbModel model(List<Component> components, ActiveFaults faults, Instant now) {
     var tablets = components.stream().filter(one -> one.role() == Role.TABLET).map(Component::endpoint).toList();
     var tables = DemoTables.of(from, tablets, true);
-    if (faults.has(Fault.MANY_PARTITIONS)) {
-      tables.add(DemoTables.big(tablets));
-    }
+    faults.argument(Fault.MANY_PARTITIONS)
+        .ifPresent(count -> tables.add(DemoTables.big(tablets, Integer.parseInt(count))));
     if (faults.has(Fault.TWO_INDEXES)) {
       tables.add(DemoTables.withTwoIndexes(tablets));
     }

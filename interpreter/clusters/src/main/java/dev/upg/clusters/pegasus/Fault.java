@@ -43,6 +43,9 @@ final class Fault {
       new Takes<>("REPLICAS (1)", layout -> FaultArgument.of("a number of replicas: ", "1", List.of("1", "2"))),
       "a third table has only 1 or 2 replicas", "");
   static final FaultKind NO_TABLES = ALL.add("no-tables", "there are no tables, as in a new cluster", "");
+  static final FaultKind MANY_PARTITIONS = ALL.add("many-partitions",
+      new Takes<>("COUNT (200)", layout -> FaultArgument.of("one of ", "200", List.of("200", "2000"))),
+      "further tables have this many partitions together", "");
   static final FaultKind COMES_BACK = ALL.add("comes-back", replicaServer("replica-1"),
       "this replica server gets a primary back between its drain and its stop", NOT_DRAINED);
   static final FaultKind LEADER_MOVES = ALL.add("leader-moves",

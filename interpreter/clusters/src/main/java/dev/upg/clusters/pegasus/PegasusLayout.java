@@ -100,6 +100,12 @@ public record PegasusLayout(ServerVersion from, ServerVersion to, ServerVersion 
   PegasusModel model(String zookeeperHosts, ActiveFaults faults, Instant now) {
     var replicas = new ArrayList<Integer>(faults.has(Fault.NO_TABLES) ? List.of() : List.of(REPLICAS, REPLICAS));
     faults.argument(Fault.THIN_TABLE).map(Integer::valueOf).ifPresent(replicas::add);
+    var names = new ArrayList<>(TABLES.subList(0, replicas.size()));
+    int further = faults.argument(Fault.MANY_PARTITIONS).map(Integer::parseInt).orElse(0) / PARTITIONS;
+    for (int i = 1; i <= further; i++) {
+      names.add("table_" + i);
+      replicas.add(REPLICAS);
+    }
     var config = PegasusConfig.production("practice", zookeeperHosts);
     var metas = new ArrayList<MetaServer>();
     var servers = new ArrayList<ReplicaServer>();
@@ -113,7 +119,7 @@ public record PegasusLayout(ServerVersion from, ServerVersion to, ServerVersion 
     }
     var addresses = servers.stream().map(ReplicaServer::address).toList();
     var tables = IntStream.range(0, replicas.size())
-        .mapToObj(i -> Placement.table(i + 1, TABLES.get(i), PARTITIONS, replicas.get(i), addresses, now)).toList();
+        .mapToObj(i -> Placement.table(i + 1, names.get(i), PARTITIONS, replicas.get(i), addresses, now)).toList();
     var model = new PegasusModel(config, metas, metas.getFirst(), servers, collectors, tables, now);
     // `flushed=yes`, which the cluster gives to a run, is true.
     tables.forEach(table -> model.environments().wasCompacted(table.id(), now));
