@@ -214,6 +214,7 @@
       <id>benchmark-checks</id>
       <properties>
         <start.delays>0,10</start.delays>
+        <databases>etcd,redis,zookeeper,kafka</databases>
       </properties>
       <build>
         <plugins>
@@ -229,7 +230,7 @@
                   <executable>java</executable>
                   <classpathScope>test</classpathScope>
                   <arguments><argument>-classpath</argument><classpath/><argument>dev.upg.tests.benchmark.BareScripts</argument>
-                    <argument>${maven.multiModuleProjectDirectory}</argument><argument>${start.delays}</argument></arguments>
+                    <argument>${maven.multiModuleProjectDirectory}</argument><argument>${start.delays}</argument><argument>${databases}</argument></arguments>
                 </configuration>
               </execution>
               <execution>
@@ -329,6 +330,34 @@
                   <classpathScope>test</classpathScope>
                   <arguments><argument>-classpath</argument><classpath/><argument>dev.upg.tests.benchmark.ManyConnections</argument>
                     <argument>${maven.multiModuleProjectDirectory}</argument><argument>${toy.connections}</argument></arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- How plans, runs and health checks grow with the number of partitions. -->
+      <id>benchmark-partitions</id>
+      <properties>
+        <partitions.only>.*</partitions.only>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>partitions</id>
+                <phase>test-compile</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments><argument>-classpath</argument><classpath/><argument>dev.upg.tests.benchmark.PartitionScale</argument>
+                    <argument>${maven.multiModuleProjectDirectory}</argument><argument>${partitions.only}</argument></arguments>
                 </configuration>
               </execution>
             </executions>

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** The CPU time that a large archive adds to a plan, to a run and to an upload on this machine, compared with {@code tar tzf}. */
+/** The CPU time that a large archive adds to a plan, to a run and to an upload on this machine, compared with {@code tar tzf} and {@code scp}. */
 final class ArchiveCost {
   private static final int RUNS = 3;
   private static final int HOSTS = 3;
@@ -47,22 +47,25 @@ final class ArchiveCost {
       rack.reset();
       Files.writeString(folder.resolve("archive.upg"), PLAYBOOK);
       System.out.printf(
-          "%nadded CPU seconds with %d hosts, medians of %d%n   MB  tar tzf  plan   run  upload, sshj  openssh%n",
+          "%nadded CPU seconds with %d hosts, medians of %d%n   MB  tar tzf  plan   run  upload, sshj  openssh   scp   elapsed: sshj  scp%n",
           HOSTS, RUNS);
       var small = measure(folder, arguments[0], 0);
       for (var megabytes : arguments[1].split(",", -1)) {
         var large = measure(folder, arguments[0], Integer.parseInt(megabytes));
-        System.out.printf("%5d %8.2f %5.2f %5.2f %13.2f %8.2f%n", large.bytes / 1_000_000, large.tar,
+        System.out.printf("%5d %8.2f %5.2f %5.2f %13.2f %8.2f %5.2f %15.2f %4.2f%n", large.bytes / 1_000_000, large.tar,
             large.plan - small.plan,
-            large.run - small.run, large.sshj - small.sshj, large.openssh - small.openssh);
+            large.run - small.run, large.sshj - small.sshj, large.openssh - small.openssh,
+            large.scp.cpu() - small.scp.cpu(), large.elapsed - small.elapsed,
+            large.scp.seconds() - small.scp.seconds());
       }
     } finally {
       new ProcessBuilder("rm", "-rf", folder.toString()).inheritIO().start().waitFor();
     }
   }
 
-  /** The last two are for one upload with that transport, beyond a run without it. */
-  private record Seconds(long bytes, double tar, double plan, double run, double sshj, double openssh) {}
+  /** {@code sshj} and {@code openssh} are for one upload with that transport, beyond a run without it. {@code elapsed} is the same for sshj on the clock. */
+  private record Seconds(long bytes, double tar, double plan, double run, double sshj, double openssh, double elapsed,
+      Watched scp) {}
 
   private static Seconds measure(Path folder, String launcher, int megabytes) throws IOException, InterruptedException {
     var lib = Files.createDirectories(folder.resolve("server-" + megabytes + "/lib"));
@@ -75,11 +78,17 @@ final class ArchiveCost {
       Files.write(lib.resolve(file + ".jar"), bytes);
     }
     Watched.run(folder, List.of("tar", "-czf", "server.tar.gz", "--remove-files", "server-" + megabytes));
-    double run = cpu(folder, upg(launcher, "run", "sshj", false));
+    var without = runs(folder, upg(launcher, "run", "sshj", false));
+    var with = runs(folder, upg(launcher, "run", "sshj", true));
+    double run = Watched.median(without, Watched::cpu);
+    // An upload ends with `sync` too.
+    var scp = Watched.run(folder,
+        List.of("sh", "-c", "scp -O -q -F config server.tar.gz toy-1:copy && ssh -F config toy-1 sync copy"));
     return new Seconds(Files.size(folder.resolve("server.tar.gz")), cpu(folder, List.of("tar", "tzf", "server.tar.gz")),
         cpu(folder, upg(launcher, "plan", "sshj", true)), run,
-        Watched.run(folder, upg(launcher, "run", "sshj", true)).cpu() - run,
-        Watched.run(folder, upg(launcher, "run", "openssh", true)).cpu() - run);
+        Watched.median(with, Watched::cpu) - run,
+        Watched.run(folder, upg(launcher, "run", "openssh", true)).cpu() - run,
+        Watched.median(with, Watched::seconds) - Watched.median(without, Watched::seconds), scp);
   }
 
   private static List<String> upg(String launcher, String command, String transport, boolean upload) {
@@ -89,10 +98,14 @@ final class ArchiveCost {
   }
 
   private static double cpu(Path folder, List<String> command) throws IOException, InterruptedException {
+    return Watched.median(runs(folder, command), Watched::cpu);
+  }
+
+  private static List<Watched> runs(Path folder, List<String> command) throws IOException, InterruptedException {
     var runs = new ArrayList<Watched>();
     for (int i = 0; i < RUNS; i++) {
       runs.add(Watched.run(folder, command));
     }
-    return Watched.median(runs, Watched::cpu);
+    return runs;
   }
 }
