@@ -94,8 +94,7 @@ public final class Reporter {
 
   private static boolean isOfCommand(RunEvent event) {
     return event instanceof RunEvent.CommandStarted || event instanceof RunEvent.CommandOutput
-        || event instanceof RunEvent.CommandEnded || event instanceof RunEvent.Said
-        || event instanceof RunEvent.Finding;
+        || event instanceof RunEvent.CommandEnded || event instanceof RunEvent.Said;
   }
 
   /**

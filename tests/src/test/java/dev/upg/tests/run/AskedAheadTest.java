@@ -94,6 +94,7 @@ final class AskedAheadTest {
             }
             case RunEvent.CommandStarted command -> told.add(command.node() + ": " + command.text());
             case RunEvent.Said said -> told.add(said.text());
+            case RunEvent.Finding finding -> told.add("finding " + finding.code());
             case RunEvent.Failed failed -> told.add(Programs.rendered(List.of(failed.diagnostic())));
             default -> {
               // Their numbers are given in the order of the commands.
@@ -190,6 +191,7 @@ final class AskedAheadTest {
     });
     assertEquals(Outcome.SUCCEEDED, happened.outcome(), happened.told()::toString);
     assertEquals(0, both.getCount());
+    assertEquals(List.of("finding has-rights", "yes [has-rights]"), happened.told());
   }
 
   @Test
