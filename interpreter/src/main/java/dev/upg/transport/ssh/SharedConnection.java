@@ -4,10 +4,13 @@ import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.shell.CommandRunner;
 import dev.upg.transport.shell.KeptConnection;
 import dev.upg.transport.shell.Sessions;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** The connection along one route: made when first wanted, shared by all who want it, made anew when it has broken. Thread-safe. */
 final class SharedConnection extends KeptConnection<SshConnection> {
@@ -15,6 +18,14 @@ final class SharedConnection extends KeptConnection<SshConnection> {
   private static final int COMMANDS_AT_ONCE = 6;
   /** so many in shells that were started ahead, and one that ends commands. */
   private static final int SHELLS_AHEAD = 3;
+
+  /** A machine that has returned is logged in to within this time, unless it is far away or busy. */
+  private static final Duration GRACE = Duration.ofSeconds(1);
+  /** An attempt that has failed longer ago says nothing about the machine. */
+  private static final Duration MEMORY = Duration.ofSeconds(10);
+
+  /** An attempt to connect that took longer than the grace period to fail. */
+  private record Silence(HostFailure.Unreachable failure, long endNanos) {}
 
   /** A connection with what its machine's shell can do. */
   private record Ready(SshConnection connection, Sessions sessions, CommandRunner runner) {}
@@ -24,6 +35,9 @@ final class SharedConnection extends KeptConnection<SshConnection> {
   private final ConnectionOpener opener;
   /** What is being connected for whoever wants it next. */
   private Optional<CompletableFuture<Ready>> ahead = Optional.empty();
+  private long aheadNanos;
+  /** Empty unless that was the outcome of the last attempt. */
+  private volatile Optional<Silence> silence = Optional.empty();
 
   SharedConnection(HostSettings settings, Optional<SharedConnection> through, ConnectionOpener opener,
       Executor threads) {
@@ -43,6 +57,7 @@ final class SharedConnection extends KeptConnection<SshConnection> {
       if (connection == null && ahead.isEmpty()) {
         var coming = new CompletableFuture<Ready>();
         ahead = Optional.of(coming);
+        aheadNanos = System.nanoTime();
         threads.execute(() -> approach(coming));
       }
     } finally {
@@ -83,7 +98,54 @@ final class SharedConnection extends KeptConnection<SshConnection> {
 
   @Override
   protected SshConnection connect() throws HostFailure, InterruptedException {
-    return opener.open(settings, through.isPresent() ? Optional.of(through.get().connection()) : Optional.empty());
+    long start = System.nanoTime();
+    var outcome = Optional.<Silence>empty();
+    try {
+      return opener.open(settings, through.isPresent() ? Optional.of(through.get().connection()) : Optional.empty());
+    } catch (HostFailure.Unreachable failure) {
+      if (System.nanoTime() - start > GRACE.toNanos()) {
+        outcome = Optional.of(new Silence(failure, System.nanoTime()));
+      }
+      throw failure;
+    } finally {
+      silence = outcome;
+    }
+  }
+
+  /**
+   * Like {@link #connection}, but a machine that has just timed out doesn't cost that time again. The next attempt runs in the background, and this
+   * fails once that has had its grace period.
+   */
+  SshConnection connectionUnlessSilent() throws HostFailure, InterruptedException {
+    lock.lockInterruptibly();
+    try {
+      var last = silence;
+      ahead = ahead.filter(coming -> !coming.isCompletedExceptionally());
+      if (last.isPresent() && System.nanoTime() - last.get().endNanos() < MEMORY.toNanos()) {
+        approach();
+      }
+      if (last.isPresent() && ahead.isPresent()) {
+        awaitGrace(ahead.get(), last.get());
+      }
+      return alive();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void awaitGrace(CompletableFuture<Ready> coming, Silence last) throws HostFailure, InterruptedException {
+    try {
+      coming.get(aheadNanos + GRACE.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      if (silence.isPresent()) {
+        throw new HostFailure.Unreachable(settings.name(), settings.ssh(),
+            last.failure().getMessage() + "; the next attempt hasn't succeeded yet", last.failure().getCause());
+      }
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof HostFailure failure) {
+        throw failure;
+      }
+    }
   }
 
   /** A failure of a while ago says nothing of now; one that was waited for does. */
