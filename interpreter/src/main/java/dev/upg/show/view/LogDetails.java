@@ -54,6 +54,11 @@ final class LogDetails {
     }
   }
 
+  /** Whether lines may be left out by now. */
+  boolean isSparing() {
+    return sparing;
+  }
+
   private void keep(String line) {
     last.add(line);
     lastSize += line.length();

@@ -16,9 +16,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,6 +32,7 @@ import java.util.stream.Collectors;
  */
 public final class RunLog implements EventListener, AutoCloseable {
   private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
+  private static final int MOST_SCRIPTS = 2000;
 
   private final Writer writer;
   private final ZoneId zone;
@@ -38,6 +41,8 @@ public final class RunLog implements EventListener, AutoCloseable {
   private final RepeatedOutput outputs = new RepeatedOutput(this::printed, this::repeated);
   /** Commands that change nothing, while they run. */
   private final Set<Long> looking = new HashSet<>();
+  /** The first probe with each script. */
+  private final Map<String, Long> scripts = new HashMap<>();
   private Optional<IOException> failure = Optional.empty();
 
   RunLog(RunFiles run, ZoneId zone, LogDetails.Limits limits) throws IOException {
@@ -147,15 +152,31 @@ public final class RunLog implements EventListener, AutoCloseable {
   }
 
   private synchronized void started(RunEvent.CommandStarted event) {
-    var text = "command " + event.id() + (event.changes() ? " (change): " : " (probe): ") + event.text();
     if (event.changes()) {
-      line(event, Optional.of(event.node()), text);
+      line(event, Optional.of(event.node()), "command " + event.id() + " (change): " + event.text());
     } else {
       looking.add(event.id());
-      detail(event, Optional.of(event.node()), text);
+      detail(event, Optional.of(event.node()), "command " + event.id() + " (probe): " + script(event));
     }
     event.input().ifPresent(input -> input.lines()
         .forEach(typed -> detail(event, Optional.of(event.node()), event.id() + "< " + typed)));
+  }
+
+  /** A script of several lines is written once. Later probes have its first line. */
+  private String script(RunEvent.CommandStarted probe) {
+    var text = probe.text();
+    int end = text.stripTrailing().indexOf('\n');
+    if (end < 0) {
+      return text;
+    }
+    var earlier = scripts.get(text);
+    if (earlier != null) {
+      return text.substring(0, end) + " (the script of command " + earlier + ")";
+    }
+    if (scripts.size() < MOST_SCRIPTS && !details.isSparing()) {
+      scripts.put(text, probe.id());
+    }
+    return text;
   }
 
   private void printed(RunEvent.CommandOutput output) {

@@ -39,6 +39,29 @@ class RunLogTest {
     assertTrue(log.failure().isEmpty());
   }
 
+  @Test
+  void aProbesScriptIsWrittenOnceAndAChangesEachTime() throws IOException {
+    var script = "# find it\ngrep kv";
+    try (var log = RunLog.open(new RunFolder(folder), ZoneOffset.UTC)) {
+      int id = 0;
+      for (var text : List.of(script, script, script + "2", "uptime", "uptime")) {
+        log.on(new RunEvent.CommandStarted(Instant.EPOCH, ++id, "kv-1", false, text, Optional.empty(), false));
+      }
+      log.on(new RunEvent.CommandStarted(Instant.EPOCH, ++id, "kv-1", true, script, Optional.empty(), false));
+    }
+    assertEquals("""
+        command 1 (probe): # find it
+        grep kv
+        command 2 (probe): # find it (the script of command 1)
+        command 3 (probe): # find it
+        grep kv2
+        command 4 (probe): uptime
+        command 5 (probe): uptime
+        command 6 (change): # find it
+        grep kv
+        """, Files.readString(folder.resolve("run.log")).replaceAll("(?m)^(.* kv-1)? +", ""));
+  }
+
   /** The journal has them all. */
   @Test
   void noLineListsThousandsOfNodes() throws IOException {
