@@ -244,13 +244,20 @@ public final class Term {
 
   /** Whether this calls such a function, directly or not, also through the library. */
   public boolean reaches(Predicate<CheckedFunction> isWanted) {
-    return reaches(isWanted, new HashSet<>());
+    return reaches(isWanted, new HashSet<CheckedFunction>()::add);
+  }
+
+  /** The same for an action or a scope. No other function can call one, so their bodies aren't read. */
+  public boolean reachesAction(Predicate<CheckedFunction> isWanted) {
+    var searched = new HashSet<CheckedFunction>();
+    return reaches(isWanted,
+        function -> function.signature().kind().effect() == Effect.ACTION && searched.add(function));
   }
 
   /** Each function is searched once: the number of paths through the library grows exponentially. */
-  private boolean reaches(Predicate<CheckedFunction> isWanted, Set<CheckedFunction> searched) {
-    return Children.any(node, part -> at(part).calls(function -> searched.add(function)
-        && (isWanted.test(function) || of(function.declaration(), function.module()).reaches(isWanted, searched))));
+  private boolean reaches(Predicate<CheckedFunction> isWanted, Predicate<CheckedFunction> isSearched) {
+    return Children.any(node, part -> at(part).calls(function -> isSearched.test(function)
+        && (isWanted.test(function) || of(function.declaration(), function.module()).reaches(isWanted, isSearched))));
   }
 
   public Optional<Boolean> truth() {

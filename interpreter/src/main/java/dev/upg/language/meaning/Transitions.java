@@ -79,10 +79,10 @@ public final class Transitions {
         default -> Transition.NONE;
       };
     }
-    if (call.reaches(Transitions::starts)) {
+    if (call.reachesAction(Transitions::starts)) {
       return Transition.RESTARTS;
     }
-    return call.reaches(Transitions::disrupts) ? Transition.STOPS : Transition.NONE;
+    return call.reachesAction(Transitions::disrupts) ? Transition.STOPS : Transition.NONE;
   }
 
   /** Whether upg recognizes a start in the program. If so, no unknown command is taken for one. */

@@ -27,7 +27,7 @@ final class OpenQuestions {
       return Optional.empty();
     }
     var answered = answers.stream().filter(GivenAnswer::yes).map(GivenAnswer::question).collect(Collectors.toSet());
-    var open = WorstCase.of(bound, natives).questions().stream()
+    var open = WorstCase.questions(bound, natives).stream()
         .filter(question -> !answered.contains(text(question)) && !approved.contains(question.id()))
         .map(question -> "  " + question.id() + ": " + Lines.oneLine(text(question)))
         .distinct().toList();

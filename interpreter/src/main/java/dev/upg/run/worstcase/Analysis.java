@@ -19,6 +19,8 @@ final class Analysis {
   final Statements statements = new Statements(this);
   final Map<Statement, TimeBound> found = new IdentityHashMap<>();
   final LimitedLoops limited;
+  /** Only an action can ask, so no other expression is read unless its value is needed. The times mean nothing then. */
+  boolean findsOnlyQuestions;
   private long failures;
 
   Analysis(CheckedProgram program, Map<String, NativeFunction> natives, Map<String, AbstractValue> globals,

@@ -2,6 +2,8 @@ package dev.upg.run.worstcase;
 
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.Resolution;
+import dev.upg.language.meaning.Term;
+import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.TemplatePart;
@@ -52,6 +54,9 @@ record Expressions(Analysis analysis) {
   }
 
   TimeBound time(Expression expression, Place place) {
+    if (analysis.findsOnlyQuestions && !Children.any(expression, part -> Term.of(part, place.module()).isChange())) {
+      return TimeBound.ZERO;
+    }
     return evaluate(expression, place).time();
   }
 

@@ -45,6 +45,17 @@ public final class WorstCase {
   }
 
   public static WorstCase of(Bound bound, Map<String, NativeFunction> natives) {
+    return new WorstCase(analysis(bound, natives));
+  }
+
+  /** All that the program may ask a person, in the order of their files and lines. */
+  public static List<Statement.Confirm> questions(Bound bound, Map<String, NativeFunction> natives) {
+    var analysis = analysis(bound, natives);
+    analysis.findsOnlyQuestions = true;
+    return new WorstCase(analysis).questions();
+  }
+
+  private static Analysis analysis(Bound bound, Map<String, NativeFunction> natives) {
     var program = bound.program();
     var unbound = new Analysis(program, natives, Map.of(), Optional.empty());
     var globals = globals(program,
@@ -53,7 +64,7 @@ public final class WorstCase {
     program.groups().values().forEach(group -> globals.put(group.name(), AbstractValue.of(new Value.Items(
         bound.groups().getOrDefault(group.name(), List.of()).stream()
             .<Value>map(node -> complete(node, group, unbound)).toList()))));
-    return new WorstCase(new Analysis(program, natives, globals, Optional.of(bound)));
+    return new Analysis(program, natives, globals, Optional.of(bound));
   }
 
   /** Refuses each loop in a node's turn or in a scope from which the limit takes a node that isn't given up. */
@@ -68,8 +79,7 @@ public final class WorstCase {
     return whole;
   }
 
-  /** All that the program may ask a person, in the order of their files and lines. */
-  public List<Statement.Confirm> questions() {
+  private List<Statement.Confirm> questions() {
     return analysis.found.keySet().stream().filter(Statement.Confirm.class::isInstance)
         .map(Statement.Confirm.class::cast)
         .sorted(Comparator.comparing((Statement.Confirm question) -> question.span().file().name())
