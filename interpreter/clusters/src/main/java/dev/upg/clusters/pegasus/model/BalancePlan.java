@@ -3,8 +3,10 @@ package dev.upg.clusters.pegasus.model;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Which primaries the balancer would move. It only moves primaries: the practice cluster never copies data to balance. */
 public final class BalancePlan {
@@ -21,20 +23,22 @@ public final class BalancePlan {
       partition.primary().ifPresent(primary -> primaries.merge(primary, 1, Integer::sum));
     }
     var moves = new ArrayList<Move>();
-    for (var move = next(partitions, primaries, moves); move != null; move = next(partitions, primaries, moves)) {
+    var moved = new HashSet<Gpid>();
+    for (var move = next(partitions, primaries, moved); move != null; move = next(partitions, primaries, moved)) {
       moves.add(move);
+      moved.add(move.partition());
       primaries.merge(move.from(), -1, Integer::sum);
       primaries.merge(move.to(), 1, Integer::sum);
     }
     return List.copyOf(moves);
   }
 
-  private static Move next(List<Partition> partitions, Map<Address, Integer> primaries, List<Move> planned) {
+  private static Move next(List<Partition> partitions, Map<Address, Integer> primaries, Set<Gpid> moved) {
     Move best = null;
     var bestGain = 1;
     for (var partition : partitions) {
       var from = partition.primary().filter(primaries::containsKey);
-      if (from.isEmpty() || planned.stream().anyMatch(move -> move.partition().equals(partition.id()))) {
+      if (from.isEmpty() || moved.contains(partition.id())) {
         continue;
       }
       var to = partition.secondaries().stream().filter(primaries::containsKey)
