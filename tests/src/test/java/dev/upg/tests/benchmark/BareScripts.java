@@ -40,7 +40,8 @@ final class BareScripts {
           sh "$PRACTICE/move-leader" < /dev/null || true
           for pid in $(pgrep -x etcd); do if [ "/proc/$pid/cwd" -ef . ]; then halt "$pid"; fi; done
           "$PRACTICE/start" < /dev/null
-          until ./etcdctl --endpoints "http://$ADDRESS:$CLIENT_PORT" endpoint health --cluster < /dev/null; do sleep 0.2; done
+          until ./etcdctl --endpoints "http://$ADDRESS:$CLIENT_PORT" --dial-timeout 200ms --command-timeout 200ms \\
+            endpoint health --cluster < /dev/null; do sleep 0.2; done
       END
       done
       """;

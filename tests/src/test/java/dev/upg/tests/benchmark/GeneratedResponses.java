@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The CPU time of a health check whose recorded responses were extended to many partitions, shards or slot ranges. */
+/** The CPU time of a health check or a preflight whose recorded responses were extended to many partitions, shards or slot ranges. */
 record GeneratedResponses(Path root) {
   private static final Pattern SLOTS = Pattern.compile("(?m)(?<= connected )(\\d+)-(\\d+)");
   private static final String KAFKA = """
@@ -32,20 +32,19 @@ record GeneratedResponses(Path root) {
       require found == ["partition last-0 is under-replicated (out of sync: broker 3)"] else "${found}"
       """;
 
-  double opensearch(int shards) throws IOException, InterruptedException {
+  double opensearch(String name, int shards) throws IOException, InterruptedException {
     var table = new ObjectMapper().readTree(recorded("opensearch/answers/shards-2.19.1.json").toFile());
     var indexes = (ObjectNode) table.path("routing_table").path("indices");
     var index = indexes.path("practice");
     for (int i = 0; i < shards / index.path("shards").size(); i++) {
       indexes.set("index-" + i, index);
     }
-    return test("opensearch", "problems-green-2.19.1.case",
-        text -> text.contains("routing_table") ? table.toString() : text);
+    return test("opensearch", name, text -> text.contains("routing_table") ? table.toString() : text);
   }
 
   /** Each of the three primaries gets a third of the ranges. */
-  double redisCluster(int ranges) throws IOException, InterruptedException {
-    return test("redis_cluster", "problems-healthy-7.4.7.case", text -> SLOTS.matcher(text).replaceAll(found -> {
+  double redisCluster(String name, int ranges) throws IOException, InterruptedException {
+    return test("redis_cluster", name, text -> SLOTS.matcher(text).replaceAll(found -> {
       int first = Integer.parseInt(found.group(1)) / 5460;
       return IntStream.range(0, ranges / 3).mapToObj(i -> Integer.toString(first + 3 * i))
           .collect(Collectors.joining(" "));

@@ -27,8 +27,11 @@ final class PartitionScale {
     compare(only, "OpenMLDB, run of one tablet", 20, size -> run(upg, "openmldb", "tablet-1", size));
     compare(only, "Pegasus, run of one server", 200, size -> run(upg, "pegasus", "replica-1", size));
     compare(only, "Kafka, health check", 2000, responses::kafka);
-    compare(only, "OpenSearch, health check", 2000, responses::opensearch);
-    compare(only, "Redis Cluster, health check", 1600, responses::redisCluster);
+    compare(only, "OpenSearch, health check", 2000, size -> responses.opensearch("problems-green-2.19.1.case", size));
+    compare(only, "OpenSearch, preflight", 2000, size -> responses.opensearch("findings-none-2.19.1.case", size));
+    compare(only, "Redis Cluster, health check", 1600,
+        size -> responses.redisCluster("problems-healthy-7.4.7.case", size));
+    compare(only, "Redis Cluster, preflight", 1600, size -> responses.redisCluster("preflight-healthy.case", size));
   }
 
   private static void compare(String only, String title, int size, Cost cost) throws IOException, InterruptedException {
