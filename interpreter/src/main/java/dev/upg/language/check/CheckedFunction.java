@@ -10,8 +10,15 @@ import java.util.stream.Stream;
  * A function, scope or record that can be called.
  *
  * @param declaration a Function, a Scope or a RecordDeclaration
+ * @param qualifiedName {@code pegasus.primaries}; the bare name for what the playbook declares itself
  */
-public record CheckedFunction(Signature signature, Declaration declaration, CheckedModule module) {
+public record CheckedFunction(Signature signature, Declaration declaration, CheckedModule module,
+    String qualifiedName) {
+  CheckedFunction(Signature signature, Declaration declaration, CheckedModule module) {
+    this(signature, declaration, module,
+        signature.module().isEmpty() ? signature.name() : signature.module() + "." + signature.name());
+  }
+
   /** The parameters as written, with their defaults. */
   public List<Parameter> parameters() {
     return parametersOf(declaration);
@@ -51,11 +58,6 @@ public record CheckedFunction(Signature signature, Declaration declaration, Chec
       case Declaration.RecordDeclaration record -> record.fields();
       default -> List.of();
     };
-  }
-
-  /** {@code pegasus.primaries}; the bare name for what the playbook declares itself. */
-  public String qualifiedName() {
-    return signature.module().isEmpty() ? signature.name() : signature.module() + "." + signature.name();
   }
 
   /** Whether it stands for what a file that implements its module supplies. */

@@ -307,9 +307,11 @@ public final class CheckedModule {
     }
     // A run asks at every call, and finding the body takes longer than the answer.
     synchronized (lock) {
-      if (!calls.containsKey(call)) {
-        later.accept(call.span());
+      var known = calls.get(call);
+      if (known != null) {
+        return Optional.of(known);
       }
+      later.accept(call.span());
       return Optional.ofNullable(calls.get(call));
     }
   }

@@ -106,10 +106,8 @@ public final class Calls {
       case Declaration.Function declared when function.signature().kind() == Signature.Kind.PROBE
           && declared.span().file().name().startsWith(Library.PREFIX) ->
         frame.observing(observed -> interpreted(function, declared, arguments, call, observed));
-      case Declaration.Function declared when ParsedResponses.isParser(function, arguments.values()) ->
-        frame.program().parsed().get(function, arguments.values().getFirst(),
-            () -> interpreted(function, declared, arguments, call, frame));
-      case Declaration.Function declared -> interpreted(function, declared, arguments, call, frame);
+      case Declaration.Function declared -> frame.program().results().get(function, arguments.values(), call, frame,
+          () -> interpreted(function, declared, arguments, call, frame));
       case Declaration other -> throw new IllegalStateException("not callable: " + function.qualifiedName());
     };
   }
@@ -221,15 +219,17 @@ public final class Calls {
         // It is journaled like the command, which is also where stored runs have the old values of their scopes.
         return java.call(new NativeCall(arguments, frame, call.span(), onResume));
       }
-      var at = frame.calling(function).at(place(function, frame));
+      var position = place(function, frame);
       var lambda = lambda(function, call, frame);
       if (lambda.isPresent()) {
         return overList(function.qualifiedName(), java, (Value.Items) arguments.getFirst(), call, lambda.get(), frame);
       }
-      var nativeCall = new NativeCall(arguments, at, call.span(), onResume);
       if (function.signature().kind().effect() == Effect.PURE) {
-        return asDeclared(function, nativeCall.compute(java, arguments));
+        return asDeclared(function,
+            new NativeCall(arguments, frame.at(position), call.span(), onResume).compute(java, arguments));
       }
+      var at = frame.calling(function).at(position);
+      var nativeCall = new NativeCall(arguments, at, call.span(), onResume);
       return function.signature().kind() == Signature.Kind.PROBE && at.position().recorded()
           && frame.context().interpreter().recordsProbes()
               ? look(function, java, arguments, nativeCall, at, call.span())
@@ -250,10 +250,11 @@ public final class Calls {
 
   /** What a function of a list is to find out for each item, as far as it is written right there. */
   private static Optional<Expression.Lambda> lambda(CheckedFunction function, Expression.Call call, Frame frame) {
-    var arguments = frame.module().resolution(call).arguments();
-    return function.signature().module().equals("list") && arguments.size() == 2
-        ? arguments.get(1).filter(Expression.Lambda.class::isInstance).map(Expression.Lambda.class::cast)
-        : Optional.empty();
+    if (!function.signature().module().equals("list") || function.signature().parameters().size() != 2) {
+      return Optional.empty();
+    }
+    return frame.module().resolution(call).arguments().get(1).filter(Expression.Lambda.class::isInstance)
+        .map(Expression.Lambda.class::cast);
   }
 
   private static Value overList(String function, NativeFunction java, Value.Items list, Expression.Call call,

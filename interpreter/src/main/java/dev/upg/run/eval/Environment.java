@@ -117,10 +117,11 @@ public final class Environment {
 
   /** In a plan: the change after which the value is certain; empty when it is now. */
   public Optional<String> since(String name) {
-    if (values.containsKey(name) || since.containsKey(name)) {
-      return Optional.ofNullable(since.get(name));
+    var change = since.get(name);
+    if (change != null || outer.isEmpty() || values.containsKey(name)) {
+      return Optional.ofNullable(change);
     }
-    return outer.flatMap(environment -> environment.since(name));
+    return outer.get().since(name);
   }
 
   /** The checker has seen that the name is known. */
@@ -132,7 +133,10 @@ public final class Environment {
     if (since.containsKey(name)) {
       throw new NotKnown(since.get(name));
     }
-    return outer.orElseThrow(() -> new IllegalStateException("unknown name " + name)).get(name);
+    if (outer.isEmpty()) {
+      throw new IllegalStateException("unknown name " + name);
+    }
+    return outer.get().get(name);
   }
 
   public boolean has(String name) {

@@ -13,6 +13,7 @@ import dev.upg.run.effect.Limits;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 
 /** Evaluates expressions. */
 public final class Evaluator {
@@ -22,6 +23,14 @@ public final class Evaluator {
 
   public static Value evaluate(Expression expression, Frame frame) {
     var value = switch (expression) {
+      // The cases are tried in order, so the most frequent come first.
+      case Expression.NameUse(var span, var name) -> {
+        frame.context().interpreter().used(name, frame.environment());
+        var named = frame.environment().get(name);
+        yield named instanceof Closure closure ? new Closure(closure.lambda(), closure.frame().usedIn(frame)) : named;
+      }
+      case Expression.Member member -> member(member, frame);
+      case Expression.Call call -> call(call, frame);
       case Expression.BoolLiteral(var span, var bool) -> Value.bool(bool);
       case Expression.IntLiteral(var span, var number) -> new Value.Int(number);
       case Expression.FloatLiteral(var span, var number) -> new Value.Float(number);
@@ -30,14 +39,6 @@ public final class Evaluator {
       case Expression.PercentLiteral(var span, var share) -> new Value.Percent(share);
       case Expression.NoneLiteral ignored -> Value.NONE;
       case Expression.Template template -> limited(template(template, frame), template);
-      case Expression.NameUse(var span, var name) -> {
-        frame.context().interpreter().used(name, frame.environment());
-        var named = frame.environment().get(name);
-        yield named instanceof Closure closure ? new Closure(closure.lambda(), closure.frame().usedIn(frame)) : named;
-      }
-      case Expression.Member member -> member(member, frame);
-      case Expression.Call call ->
-        frame.watched().flatMap(watched -> watched.recalled(call)).orElseGet(() -> Calls.call(call, frame));
       case Expression.Index index -> index(index, frame);
       case Expression.Unary unary -> unary(unary, frame);
       case Expression.Binary binary -> limited(binary(binary, frame), binary);
@@ -50,8 +51,15 @@ public final class Evaluator {
       case Expression.Lambda lambda -> new Closure(lambda, frame);
       case Expression.RemoteCommand command -> Commands.run(command, frame);
     };
-    frame.watched().ifPresent(watched -> watched.saw(expression, value));
+    if (frame.watched().isPresent()) {
+      frame.watched().get().saw(expression, value);
+    }
     return value;
+  }
+
+  private static Value call(Expression.Call call, Frame frame) {
+    var recalled = frame.watched().isPresent() ? frame.watched().get().recalled(call) : Optional.<Value>empty();
+    return recalled.isPresent() ? recalled.get() : Calls.call(call, frame);
   }
 
   /** What a function gives back. */

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
  * @param checks the conditions that have been classified, each with the value with which it passes
  * @param earlier by node, the notes of earlier runs, the latest first
  * @param down what {@link DownNodes} starts with; empty where it doesn't apply
- * @param parsed what the library has made of recent responses
+ * @param results what the library's functions have returned recently
  */
 public record Program(Bound bound, Map<String, NativeFunction> natives, Environment globals, HomeFolders homes,
     SideBySide sideBySide, Changes changes, Map<Map.Entry<Span, Boolean>, CheckMeaning> checks,
     Function<String, Stream<Discovery.Earlier>> earlier, Optional<DownNodes.Start> down, Doubts doubts,
-    ParsedResponses parsed) {
+    RecentResults results) {
   /** So many nodes are probed at the same time for the items of a list: as many as log in at once. */
   public static final int AT_ONCE = 32;
 
@@ -36,11 +36,11 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
     this(bound, natives, new Environment(), new HomeFolders(bound.program()),
         new SideBySide(atOnce, !bound.program().hasOtherLibrary(), !bound.program().hasOtherLibrary()),
         new Changes(bound.program().module()), new ConcurrentHashMap<>(), node -> Stream.empty(), DownNodes.of(bound),
-        new Doubts(), new ParsedResponses());
+        new Doubts(), new RecentResults());
   }
 
   public Program after(Function<String, Stream<Discovery.Earlier>> runs) {
-    return new Program(bound, natives, globals, homes, sideBySide, changes, checks, runs, down, doubts, parsed);
+    return new Program(bound, natives, globals, homes, sideBySide, changes, checks, runs, down, doubts, results);
   }
 
   /** The most probes that may run at the same time. */
@@ -63,7 +63,7 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
   }
 
   private Program probing(SideBySide how) {
-    return new Program(bound, natives, globals, homes, how, changes, checks, earlier, down, doubts, parsed);
+    return new Program(bound, natives, globals, homes, how, changes, checks, earlier, down, doubts, results);
   }
 
   /** Where a failure of the whole run points. */

@@ -57,7 +57,11 @@ final class Watched {
 
   /** @throws NotKnown if the condition makes this call too, but the last check didn't get its value */
   Optional<Value> recalled(Expression call) {
-    var seen = Optional.ofNullable(repeated.get(call)).map(values::get);
+    var original = repeated.get(call);
+    if (original == null) {
+      return Optional.empty();
+    }
+    var seen = Optional.ofNullable(values.get(original));
     if (seen.filter(NOT_ASKED::equals).isPresent()) {
       throw new NotKnown("the next check");
     }
@@ -70,7 +74,9 @@ final class Watched {
   }
 
   void saw(Expression expression, Value value) {
-    values.computeIfPresent(expression, (part, old) -> value);
+    if (values.containsKey(expression)) {
+      values.put(expression, value);
+    }
   }
 
   Value value(Expression part) {
@@ -93,6 +99,11 @@ final class Watched {
 
   void tell(Expression call, Reason reason) {
     asked.peek().reasons.put(call, reason);
+  }
+
+  /** That of a function that has just returned. */
+  Reason reasonOf(Expression call) {
+    return asked.peek().reasons.get(call);
   }
 
   /** A function is about to give this back. */

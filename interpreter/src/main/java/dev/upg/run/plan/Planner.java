@@ -125,7 +125,10 @@ final class Planner implements Interpreter {
 
   @Override
   public void used(String name, Environment names) {
-    names.since(name).ifPresent(foresight::report);
+    // Only the first uncertainty of an evaluation counts.
+    if (foresight.seen().isEmpty()) {
+      names.since(name).ifPresent(foresight::report);
+    }
   }
 
   /** What a plan sees after a change is the version of now, not the one that the node will run then. */
