@@ -1,12 +1,9 @@
 package dev.upg.transport.ssh;
 
-import dev.upg.transport.host.Command;
-import dev.upg.transport.host.CommandResult;
 import dev.upg.transport.host.Connector;
 import dev.upg.transport.host.Host;
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
-import dev.upg.transport.host.OutputListener;
 import dev.upg.transport.host.Way;
 import dev.upg.transport.shell.CommandRunner;
 import dev.upg.transport.shell.RunnerHost;
@@ -96,18 +93,8 @@ public final class SshConnector implements Connector {
       }
     }
 
-    /** A change is worth a whole attempt to connect. */
-    @Override
-    public CommandResult execute(Command command, OutputListener output) throws HostFailure, InterruptedException {
-      if (command.job().isEmpty() && !command.restores()) {
-        over(connection(address)::connectionUnlessSilent);
-      }
-      return super.execute(command, output);
-    }
-
     @Override
     public Way way(String host, int port) throws HostFailure, InterruptedException {
-      over(connection(address)::connectionUnlessSilent);
       return connection(address).way(host, port);
     }
 
