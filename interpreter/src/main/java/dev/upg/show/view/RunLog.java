@@ -157,6 +157,9 @@ public final class RunLog implements EventListener, AutoCloseable {
     } else {
       looking.add(event.id());
       detail(event, Optional.of(event.node()), "command " + event.id() + " (probe): " + script(event));
+      if (details.isSparing()) {
+        scripts.remove(event.text(), event.id());
+      }
     }
     event.input().ifPresent(input -> input.lines()
         .forEach(typed -> detail(event, Optional.of(event.node()), event.id() + "< " + typed)));
@@ -173,7 +176,7 @@ public final class RunLog implements EventListener, AutoCloseable {
     if (earlier != null) {
       return text.substring(0, end) + " (the script of command " + earlier + ")";
     }
-    if (scripts.size() < MOST_SCRIPTS && !details.isSparing()) {
+    if (scripts.size() < MOST_SCRIPTS) {
       scripts.put(text, probe.id());
     }
     return text;
