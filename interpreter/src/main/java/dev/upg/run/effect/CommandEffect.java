@@ -210,7 +210,9 @@ public final class CommandEffect extends Effect<Failure> {
     try (lines) {
       var result = command.job().isPresent()
           ? reconnection.execute(host, command, attempt.get(), listener)
-          : attempt.isPresent() ? host.execute(command, listener) : reconnection.ask(host, command, listener);
+          : attempt.isPresent()
+              ? host.execute(command, listener)
+              : reconnection.ask(host, command, dispatch.site().shielded(), listener);
       IncompleteOutput.inLog(result).ifPresent(missing -> told.add(OutputListener.Stream.STDERR, missing));
       return result;
     } finally {

@@ -92,11 +92,19 @@ public record Reconnection(RunServices run, String node, Consumer<Duration> slee
     throw new HostFailure.EndUnknown(node, "The machine has rebooted.");
   }
 
-  /** Runs a command that changes nothing: it may be run again where its connection broke, or a suspension may have broken it. */
-  CommandResult ask(Host host, Command command, OutputListener listener) throws HostFailure, InterruptedException {
+  /**
+   * Runs a command that changes nothing: it may be run again where its connection broke, or a suspension may have broken it.
+   *
+   * @param restores whether restoring depends on it, which is worth another timeout of a silent host
+   */
+  CommandResult ask(Host host, Command command, boolean restores, OutputListener listener)
+      throws HostFailure, InterruptedException {
     var start = run.clock().awake();
     var recently = run.clock().now().minus(WAKING);
     try {
+      if (!restores) {
+        host.failIfSilent();
+      }
       return host.execute(command, listener);
     } catch (HostFailure.ConnectionLost lost) {
       say("Connection lost; retrying");

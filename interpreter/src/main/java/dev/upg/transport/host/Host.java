@@ -32,6 +32,13 @@ public interface Host extends AutoCloseable {
   default void approach() {}
 
   /**
+   * Called before a request that isn't worth another timeout. It may connect.
+   *
+   * @throws HostFailure.Unreachable soon, if the last attempt to connect has just timed out and the next has no response yet
+   */
+  default void failIfSilent() throws HostFailure, InterruptedException {}
+
+  /**
    * Asks for a job of an earlier connection, and waits for its end if it still runs. An interrupted thread ends it, as it
    * does in {@link #execute}.
    *

@@ -90,6 +90,10 @@ final class SharedConnection extends KeptConnection<SshConnection> {
 
   @Override
   protected SshConnection alive() throws HostFailure, InterruptedException {
+    // The machine may have returned since that attempt began.
+    if (silence.isPresent() && ahead.isPresent() && ahead.get().cancel(false)) {
+      ahead = Optional.empty();
+    }
     if (ahead.isPresent()) {
       awaitAhead(ahead.get());
     }
@@ -100,10 +104,15 @@ final class SharedConnection extends KeptConnection<SshConnection> {
   protected SshConnection connect() throws HostFailure, InterruptedException {
     long start = System.nanoTime();
     var outcome = Optional.<Silence>empty();
+    var jump = Optional.<SshConnection>empty();
     try {
-      return opener.open(settings, through.isPresent() ? Optional.of(through.get().connection()) : Optional.empty());
+      if (through.isPresent()) {
+        jump = Optional.of(through.get().connection());
+      }
+      return opener.open(settings, jump);
     } catch (HostFailure.Unreachable failure) {
-      if (System.nanoTime() - start > GRACE.toNanos()) {
+      // A broken connection to the jump host says nothing about this machine.
+      if (System.nanoTime() - start > GRACE.toNanos() && jump.map(SshConnection::isAlive).orElse(true)) {
         outcome = Optional.of(new Silence(failure, System.nanoTime()));
       }
       throw failure;
@@ -113,10 +122,11 @@ final class SharedConnection extends KeptConnection<SshConnection> {
   }
 
   /**
-   * Like {@link #connection}, but a machine that has just timed out doesn't cost that time again. The next attempt runs in the background, and this
-   * fails once that has had its grace period.
+   * Connects, but a machine that has just timed out doesn't cost that time again: the next attempt runs in the background.
+   *
+   * @return the failure to report, if that attempt has had its grace period in vain
    */
-  SshConnection connectionUnlessSilent() throws HostFailure, InterruptedException {
+  Optional<HostFailure> connectUnlessSilent() throws HostFailure, InterruptedException {
     lock.lockInterruptibly();
     try {
       var last = silence;
@@ -124,28 +134,30 @@ final class SharedConnection extends KeptConnection<SshConnection> {
       if (last.isPresent() && System.nanoTime() - last.get().endNanos() < MEMORY.toNanos()) {
         approach();
       }
-      if (last.isPresent() && ahead.isPresent()) {
-        awaitGrace(ahead.get(), last.get());
+      if (last.isPresent() && ahead.isPresent() && outlastsGrace(ahead.get())) {
+        var failure = last.get().failure();
+        return Optional.of(new HostFailure.Unreachable(settings.name(), settings.ssh(),
+            failure.getMessage() + "; the next attempt hasn't succeeded yet", failure.getCause()));
       }
-      return alive();
+      alive();
+      return Optional.empty();
     } finally {
       lock.unlock();
     }
   }
 
-  private void awaitGrace(CompletableFuture<Ready> coming, Silence last) throws HostFailure, InterruptedException {
+  private boolean outlastsGrace(CompletableFuture<Ready> coming) throws HostFailure, InterruptedException {
     try {
       coming.get(aheadNanos + GRACE.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      if (silence.isPresent()) {
-        throw new HostFailure.Unreachable(settings.name(), settings.ssh(),
-            last.failure().getMessage() + "; the next attempt hasn't succeeded yet", last.failure().getCause());
-      }
+      // After a login, only the detection of the shell remains.
+      return silence.isPresent();
     } catch (ExecutionException e) {
       if (e.getCause() instanceof HostFailure failure) {
         throw failure;
       }
     }
+    return false;
   }
 
   /** A failure of a while ago says nothing of now; one that was waited for does. */

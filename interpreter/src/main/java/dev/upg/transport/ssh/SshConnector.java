@@ -94,6 +94,15 @@ public final class SshConnector implements Connector {
     }
 
     @Override
+    public void failIfSilent() throws HostFailure, InterruptedException {
+      // Thrown outside of `over`, which would wait for the attempt to reach a jump host.
+      var silent = over(connection(address)::connectUnlessSilent);
+      if (silent.isPresent()) {
+        throw silent.get();
+      }
+    }
+
+    @Override
     public Way way(String host, int port) throws HostFailure, InterruptedException {
       return connection(address).way(host, port);
     }

@@ -68,31 +68,35 @@ final class SilentHostTest {
 
   @Test
   void probesShareTheAttemptsToConnect() throws Exception {
-    Callable<HostFailure> probe = () -> failure(ECHO);
+    Callable<HostFailure> probe = this::failure;
     for (var parallel : threads.invokeAll(Collections.nCopies(PROBES, probe))) {
       assertTrue(parallel.get().getMessage().contains("timed out"), parallel.get().getMessage());
     }
     for (int i = 0; i < PROBES; i++) {
-      failure(ECHO);
-      assertThrows(HostFailure.Unreachable.class, () -> host.way("127.0.0.1", server.port()));
+      failure();
     }
     assertTrue(attempts.size() < PROBES, attempts.size() + " attempts");
   }
 
   @Test
-  void aChangeWaitsForTheEndOfAnAttempt() {
-    failure(ECHO);
-    var message = failure(ECHO.asJob("change")).getMessage();
+  void anyOtherRequestMakesItsOwnAttempt() {
+    failure();
+    failure();
+    int before = attempts.size();
+    var message = assertThrows(HostFailure.Unreachable.class, () -> host.execute(ECHO, OutputListener.NONE))
+        .getMessage();
     assertFalse(message.contains("next attempt"), message);
+    assertTrue(attempts.size() > before);
   }
 
   @Test
   void aPollNoticesTheRepair() throws Exception {
-    failure(ECHO);
-    failure(ECHO);
+    failure();
+    failure();
     isRepaired = true;
     while (true) {
       try {
+        host.failIfSilent();
         assertEquals("hi\n", host.execute(ECHO, OutputListener.NONE).stdout());
         return;
       } catch (HostFailure.Unreachable notYet) {
@@ -101,8 +105,8 @@ final class SilentHostTest {
     }
   }
 
-  private HostFailure failure(Command command) {
-    return assertThrows(HostFailure.Unreachable.class, () -> host.execute(command, OutputListener.NONE));
+  private HostFailure failure() {
+    return assertThrows(HostFailure.Unreachable.class, host::failIfSilent);
   }
 
   private void serve() {
