@@ -74,7 +74,7 @@ class CassandraJobsTest {
     shell("sed -i '1i echo $3 >> calls' nodetool");
     MACHINE.said(home, "cassandra.restart(servers, node, 10s)");
     assertEquals(
-        List.of("info", "describecluster", "drain", "statusgossip", "statusbinary", "describecluster",
+        List.of("info", "describecluster", "drain", "statusbinary", "describecluster",
             "describecluster", "info"),
         Files.readAllLines(home.resolve("calls")).stream().filter(call -> !call.equals("version")).toList());
   }
