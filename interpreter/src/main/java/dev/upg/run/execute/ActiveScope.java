@@ -183,10 +183,11 @@ record ActiveScope(CheckedFunction function, String shown, String defaultCaption
 
   /** What follows the word "restored"; may be empty. The text of {@code enter as} alone would say the opposite. */
   private String restoredText() {
+    // After Ctrl-C, a function in the text would otherwise stop the run before it has reported the outcome.
     if (declaration().leaveText().isPresent()) {
-      return ScopeCall.caption(declaration().leaveText(), inside);
+      return ScopeCall.caption(declaration().leaveText(), inside.shield());
     }
-    var set = ScopeCall.caption(declaration().enterText(), inside);
+    var set = ScopeCall.caption(declaration().enterText(), inside.shield());
     return set.isEmpty() ? caption() : "the state before `" + set + "`";
   }
 

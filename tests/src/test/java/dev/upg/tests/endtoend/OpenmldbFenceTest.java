@@ -139,7 +139,9 @@ class OpenmldbFenceTest {
   void aChangeThatCannotBeCanceledIsReported() throws Exception {
     try (var run = inVirtualTime()) {
       var stopped = run.resume(crashAfter(1, run, true, "nameserver-1"));
-      assertEquals(Outcome.STOPPED, stopped.outcome(), stopped::toString);
+      // Returning the leaders fails, because the former one has writes that the others lack.
+      assertEquals(Outcome.FAILED, stopped.outcome(), stopped::toString);
+      assertTrue(stopped.failure().title().contains("may be lost"), stopped::toString);
       assertTrue(stopped.said().stream().anyMatch(note -> note.contains("may be lost")), stopped::toString);
       run.assertSettingsRestored();
     }
