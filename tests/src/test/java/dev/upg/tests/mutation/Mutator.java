@@ -129,6 +129,7 @@ final class Mutator {
       case "paused" -> new Setting(
           "remote node timeout 1m \"curl -fsS -X PATCH -d '{\\\"pause\\\": %s}' ${node.host}:${node.port}/config\"",
           "true", "null");
+      case "drained" -> new Setting("remote node timeout 5m \"rabbitmq-upgrade %s\"", "drain", "revive");
       case "primaries_only" -> new Setting(
           "remote node timeout 1m \"curl -fsS -X PUT -d '{\\\"persistent\\\": {\\\"cluster.routing.allocation.enable\\\": %s}}' "
               + "${node.host}:${node.port}/_cluster/settings\"",
