@@ -11,6 +11,8 @@ import dev.upg.run.clock.Clock;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.history.History;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.JournalFile;
+import dev.upg.run.journal.RunKey;
 import dev.upg.run.state.Recording;
 import java.time.Duration;
 import java.time.Instant;
@@ -160,7 +162,10 @@ final class FailedProbes {
 
   private Result run(ScriptedHosts.Responder responder) {
     var clock = Clock.virtual(Instant.parse("2026-01-01T00:00:00Z"));
-    var journal = new ListJournal();
+    // With the usual rounds, each run of a case that has a secret would derive its key for a second.
+    var opened = new Entry.Opened(clock.now(), JournalFile.FORMAT, "test", Map.of(), Map.of(RunKey.ROUNDS, "1"),
+        Optional.empty());
+    var journal = new ListJournal(List.of(opened));
     var told = LibraryCase.run(program, Natives.all(), new ScriptedHosts(responder, clock), clock,
         new Recording(journal, History.none(), "test", false));
     return new Result(told.outcome() == Outcome.SUCCEEDED, told.said(),
