@@ -25,7 +25,8 @@ binlog_format = row
 innodb_autoinc_lock_mode = 2
 bind-address = 0.0.0.0
 # For a small, busy machine.
-wsrep_provider_options = "gcache.size=16M; evs.suspect_timeout=PT10S"
+# Twice the default timeouts, for a busy machine. If a view's installation timed out before a crashed member is suspected, it could split the others.
+wsrep_provider_options = "gcache.size=16M; evs.suspect_timeout=PT10S; evs.inactive_timeout=PT30S; evs.install_timeout=PT15S"
 skip_name_resolve
 innodb_buffer_pool_size = 32M
 innodb_log_file_size = 8M
