@@ -1,4 +1,4 @@
-name: PostgreSQL with Patroni, two major versions, and a configuration directory
+name: PostgreSQL with Patroni, two major versions, and directories for the configuration and the WAL
 groups:
   patroni: [pg-1, pg-2, pg-3]
 ports: [SQL_PORT, DCS_PORT, DCS_PEER_PORT]
@@ -14,6 +14,7 @@ environment:
   API_PASSWORD: *password
   MAJOR_UPGRADE: "true"
   CONFIG_DIR: $HOME/etc/14/main
+  WAL_DIR: $HOME/wal
 from: 14.23
 to: 15.18
 software:

@@ -6,8 +6,8 @@ export PORT=5432
 install_packages() {
   # Patroni creates the cluster.
   put m1 /etc/postgresql-common/createcluster.d/patroni.conf <<< 'create_main_cluster = false'
-  install_old postgresql-15 patroni python3-etcd etcd-server
-  on m1 systemctl -q disable --now etcd patroni
+  install_old postgresql-15 patroni python3-etcd etcd-server pgbouncer
+  on m1 systemctl -q disable --now etcd patroni pgbouncer
   on m1 rm -rf /var/lib/etcd/default
 }
 
@@ -71,7 +71,7 @@ inventory() {
 }
 
 # sql NODE QUERY
-sql() { on "$1" /usr/sbin/runuser -u postgres -- env -C / psql -qAtX -c "$2"; }
+sql() { on "$1" /usr/sbin/runuser -u postgres -- env -C / /usr/lib/postgresql/15/bin/psql -qAtX -c "$2"; }
 
 # shows NODE PATH PATTERN: asks the API, without a client certificate.
 shows() {

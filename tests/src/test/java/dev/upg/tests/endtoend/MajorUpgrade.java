@@ -44,6 +44,7 @@ final class MajorUpgrade implements AutoCloseable {
     cluster = (ScriptedCluster) UpgOverSsh
         .start(PracticeClusters.in(PLAYBOOKS.resolve("practice").resolve(shape), context)
             .plan(new PracticeOptions(Clock.system(), List.of(), PracticeShape.USUAL)));
+    Files.copy(cluster.sshConfig(), folder.resolve("ssh_config"));
     Files.writeString(folder.resolve("login.yml"), "password: " + JSON.writeValueAsString(apiPassword()));
   }
 
@@ -62,7 +63,7 @@ final class MajorUpgrade implements AutoCloseable {
   /** The arguments that run one of the playbooks. */
   List<String> run(String playbook, String... settings) {
     var arguments = new ArrayList<>(List.of("run", PLAYBOOKS.resolve(playbook + ".upg").toString(), "-i",
-        cluster.inventory().toString(), "--ssh-config", cluster.sshConfig().toString()));
+        cluster.inventory().toString(), "--ssh-config", "ssh_config"));
     for (var setting : settings) {
       arguments.addAll(List.of("--set", setting));
     }
@@ -103,6 +104,28 @@ final class MajorUpgrade implements AutoCloseable {
     var line = new ArrayList<>(arguments);
     line.addAll(List.of("--yes", "--set-file", "login.yml"));
     return line;
+  }
+
+  /** Makes these hosts unreachable for upg, and all others reachable. */
+  void reachAllBut(String... hosts) throws IOException, InterruptedException {
+    var config = new StringBuilder();
+    for (var host : hosts) {
+      config.append("Host ").append(shell(host, "echo $ADDRESS")).append("\n  ProxyCommand false\nHost *\n");
+    }
+    Files.writeString(folder.resolve("ssh_config"), config + Files.readString(cluster.sshConfig()));
+  }
+
+  /** Kills the host's Patroni and PostgreSQL, as a power failure does. The DCS survives. */
+  void crash(String host) throws IOException, InterruptedException {
+    shell(host, """
+        for process in /proc/[0-9]*; do
+          case $(readlink "$process/cwd" || true) in
+            "$HOME") grep -qa patroni.yml "$process/cmdline" || continue ;;
+            "$HOME"/data | "$HOME"/data-15) ;;
+            *) continue ;;
+          esac
+          kill -KILL "${process#/proc/}" || true
+        done""");
   }
 
   /** Runs a script on a host, which must succeed, and returns its output. */

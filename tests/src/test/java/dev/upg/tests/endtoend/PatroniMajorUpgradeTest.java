@@ -10,12 +10,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.upg.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -82,10 +84,11 @@ final class PatroniMajorUpgradeTest {
       major.cluster().awaitHealthy();
 
       major.shell("pg-2", "$AS_USER mkdir data-15; touch data-15/mine; mv postgresql-15/bin/pg_upgrade .");
-      major.shell("pg-3", "ln -s /nowhere data/pg_tblspc/1");
-      assertSays(major.expect(3, major.upgrade()), "[directory-exists]", "[missing-tool]", "[tablespaces]");
+      major.shell("pg-3", "ln -s /nowhere data/pg_tblspc/1; $AS_USER mkdir data.upg-major; touch data.upg-major/mine");
+      assertSays(major.expect(3, major.upgrade()), "data-15 exists", "data.upg-major exists", "[missing-tool]",
+          "[tablespaces]");
       major.shell("pg-2", "rm data-15/mine; rmdir data-15; mv pg_upgrade postgresql-15/bin");
-      major.shell("pg-3", "rm data/pg_tblspc/1");
+      major.shell("pg-3", "rm data/pg_tblspc/1 data.upg-major/mine; rmdir data.upg-major");
 
       major.sql("CREATE UNLOGGED TABLE cache (id int)");
       major.sql("CREATE SUBSCRIPTION feed CONNECTION '' PUBLICATION feed WITH (connect = false, slot_name = NONE)");
@@ -161,18 +164,83 @@ final class PatroniMajorUpgradeTest {
     }
   }
 
+  /** Each round is killed at the first change that no earlier round was killed at. A change counts once for all nodes. */
   @Test
   void aRollbackLosesNothingAfterAKillAtEveryStep() throws Exception {
     try (var major = new MajorUpgrade(folder)) {
-      for (var change : List.of("run pg_upgrade", "/restart", "shut the primary down", "run a checkpoint",
-          "create the new cluster")) {
-        assertTrue(major.kill(major.upgrade(), (step, event) -> isChange(event) && event.toString().contains(change)),
-            change);
+      var killed = new ArrayList<String>();
+      while (killed.isEmpty() || !killed.getLast().contains("/restart")) {
+        assertTrue(major.kill(major.upgrade(), (step, event) -> {
+          var change = event.path("command").asText().lines().findFirst().orElse("").replaceAll("pg-\\d|127[.\\d]+",
+              "");
+          return isChange(event) && !step.equals("trial") && !killed.contains(change) && killed.add(change);
+        }));
         major.expect(0, ROLLBACK);
         major.assertOnlyOn(OLD);
-        System.out.println("RESULT rolled back after " + change);
+        System.out.println("RESULT rolled back after " + killed.getLast());
       }
+      assertTrue(killed.size() > 10, killed::toString);
       major.assertNoWriteIsLost();
+    }
+  }
+
+  @Test
+  void anAbortEndsThePauseOnlyWhileThePrimaryServes() throws Exception {
+    try (var major = new MajorUpgrade(folder)) {
+      assertTrue(major.kill(major.upgrade(), at("run a checkpoint")));
+      major.expect(0, List.of("abort"));
+      assertEquals("", major.shell("pg-1", "\"$PRACTICE/settings\" | sed -n /pause/p"));
+      major.expect(0, ROLLBACK);
+
+      assertTrue(major.kill(major.upgrade(), at("/restart")));
+      assertSays(major.expect(3, List.of("abort")), "Patroni stays paused", "upg rollback");
+      // As a standby, the new version writes to no file that it shares with the old one, even for a client's first read.
+      assertEquals(NEW + "|t", major.shell("pg-1", """
+          "$PRACTICE/sql" "$ADDRESS" any "SELECT current_setting('server_version'), count(*) > 0 FROM ledger"
+          "$PRACTICE/sql" "$ADDRESS" any CHECKPOINT
+          find data/base -type f -newer data.upg-major/upgraded"""));
+      assertSays(major.expect(0, ROLLBACK), "health check passes");
+      major.assertOnlyOn(OLD);
+      major.assertNoWriteIsLost();
+    }
+  }
+
+  @Test
+  void aRollbackRestoresTheClusterWithoutADeadStandby() throws Exception {
+    try (var major = new MajorUpgrade(folder)) {
+      assertTrue(major.kill(major.upgrade(), at("run pg_upgrade")));
+      major.reachAllBut("pg-2");
+      assertSays(major.expect(3, ROLLBACK), "--give-up pg-2");
+      assertEquals("pg-3", major.sql("SELECT application_name FROM pg_stat_replication"));
+      major.expect(0, givingUp("pg-2", RESUME));
+
+      major.reachAllBut();
+      major.shell("pg-2", "\"$PRACTICE/start-patroni\"");
+      major.cluster().awaitHealthy();
+      major.expect(0, major.run("major-rollback"));
+      major.assertOnlyOn(OLD);
+      major.assertNoWriteIsLost();
+    }
+  }
+
+  @Test
+  void theUpgradeOutlivesTheKeptStandbyAndTheFallbackOutlivesThePrimary() throws Exception {
+    try (var major = new MajorUpgrade(folder)) {
+      assertTrue(major.kill(major.upgrade(), at("shut the primary down")));
+      major.crash("pg-3");
+      major.reachAllBut("pg-3");
+      assertSays(major.expect(3, RESUME), "--give-up pg-3");
+      major.expect(0, givingUp("pg-3", RESUME));
+      assertEquals(NEW + "|pg-2",
+          major.sql("SELECT current_setting('server_version'), application_name FROM pg_stat_replication"));
+      major.assertNoWriteIsLost();
+
+      major.reachAllBut("pg-1", "pg-3");
+      var fallback = givingUp("pg-1,pg-3", major.run("major-fallback", "lose_writes=true"));
+      assertSays(major.expect(3, fallback), "pg-1 still holds the leader lock");
+      major.crash("pg-1");
+      major.expect(0, RESUME);
+      assertEquals(OLD + "|t", major.sql("SELECT current_setting('server_version'), count(*) > 0 FROM ledger"));
     }
   }
 
@@ -181,6 +249,7 @@ final class PatroniMajorUpgradeTest {
     try (var major = new MajorUpgrade(folder, "config-dir.yml")) {
       major.expect(0, major.upgrade());
       assertEquals(major.home("pg-1") + "/etc/15/main/pg_hba.conf", major.sql("SHOW hba_file"));
+      assertEquals(major.home("pg-2") + "/wal-15", major.shell("pg-2", "readlink data-15/pg_wal"));
       // pg_upgrade freezes no user row, so each keeps the ID of its transaction.
       var next = major.shell("pg-3",
           "postgresql-14/bin/pg_controldata data | sed -n 's/^Latest checkpoint.s NextXID: *0://p'");
@@ -192,8 +261,16 @@ final class PatroniMajorUpgradeTest {
       assertEquals(Set.of(OLD), Set.copyOf(major.cluster().awaitHealthy().values()));
       assertEquals(before, major.sql("SELECT count(*), max(id) FROM ledger WHERE xmin::text::int < " + next));
       assertEquals("", major.sql("SELECT to_regclass('since')"));
-      assertEquals("data data-15", major.shell("pg-1", "echo data*"));
+      assertEquals("data data-15 wal wal-15", major.shell("pg-1", "echo data* wal*"));
     }
+  }
+
+  private static BiPredicate<String, JsonNode> at(String change) {
+    return (step, event) -> isChange(event) && event.toString().contains(change);
+  }
+
+  private static List<String> givingUp(String hosts, List<String> command) {
+    return Stream.concat(command.stream(), Stream.of("--give-up", hosts, "--reason", "power failure")).toList();
   }
 
   private static boolean isChange(JsonNode event) {
