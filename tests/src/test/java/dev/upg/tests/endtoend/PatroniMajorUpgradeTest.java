@@ -245,6 +245,21 @@ final class PatroniMajorUpgradeTest {
   }
 
   @Test
+  void theFallbackLosesNothingIfThePrimaryDiesInThePause() throws Exception {
+    try (var major = new MajorUpgrade(folder)) {
+      assertTrue(major.kill(major.upgrade(), at("/restart")));
+      major.crash("pg-1");
+      major.reachAllBut("pg-1");
+      assertSays(major.expect(2, givingUp("pg-1", ROLLBACK)), "patroni/major-fallback");
+      major.expect(3, givingUp("pg-1", List.of("abort")));
+      major.expect(0, givingUp("pg-1", major.run("major-fallback", "lose_writes=true")));
+      assertEquals(OLD + "|1",
+          major.sql("SELECT current_setting('server_version'), count(*) FROM pg_stat_replication"));
+      major.assertNoWriteIsLost();
+    }
+  }
+
+  @Test
   void theKeptStandbyHasEveryWriteFromBeforeTheUpgrade() throws Exception {
     try (var major = new MajorUpgrade(folder, "config-dir.yml")) {
       major.expect(0, major.upgrade());
