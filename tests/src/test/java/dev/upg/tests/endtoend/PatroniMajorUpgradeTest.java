@@ -196,6 +196,7 @@ final class PatroniMajorUpgradeTest {
       assertSays(major.expect(3, List.of("abort")), "Patroni stays paused", "upg rollback");
       // As a standby, the new version writes to no file that it shares with the old one, even for a client's first read.
       assertEquals(NEW + "|t", major.shell("pg-1", """
+          patronictl -c patroni.yml restart --force practice pg-1 > /dev/null
           "$PRACTICE/sql" "$ADDRESS" any "SELECT current_setting('server_version'), count(*) > 0 FROM ledger"
           "$PRACTICE/sql" "$ADDRESS" any CHECKPOINT
           find data/base -type f -newer data.upg-major/upgraded"""));
