@@ -88,7 +88,7 @@ final class RunCommand extends Subcommand {
           : Rollout.earlierRun(rollout.get(), options.playbook(), maxFailed, store);
       var accepted = earlier.map(run -> new AcceptedOptions(run.record()).addTo(options)).orElse(options);
       return CommandLineRun
-          .of(environment, accepted, parts, earlier, plan.filter(any -> earlier.isEmpty()), policy.isDetached(),
+          .of(environment, accepted, parts, earlier, earlier.isEmpty() ? plan : Optional.empty(), policy.isDetached(),
               new InputCache())
           .execute(store, rollout);
     });

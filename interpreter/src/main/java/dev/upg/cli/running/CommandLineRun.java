@@ -177,8 +177,10 @@ public final class CommandLineRun {
     // The recorded one may be on another machine.
     var found = named.filter(file -> recorded.equals(Optional.of(file.toString()))
         || SourceFiles.exists(ReadyMade.locate(file, environment)));
-    named.filter(any -> found.isEmpty()).ifPresent(file -> display.hint("warning: `@rollback` names `" + file
-        + "`, which doesn't exist, so `upg rollback` won't work for this run."));
+    if (named.isPresent() && found.isEmpty()) {
+      display.hint("warning: `@rollback` names `" + named.get()
+          + "`, which doesn't exist, so `upg rollback` won't work for this run.");
+    }
     return found.map(Path::toString);
   }
 
@@ -192,8 +194,9 @@ public final class CommandLineRun {
     if (isReadOnly) {
       facts.put(RunRequest.READ_ONLY, "yes");
     }
-    Optional.of(bound).filter(any -> undone.isEmpty()).flatMap(own -> wayBack(own, facts))
-        .ifPresent(file -> facts.put(WayBack.PLAYBOOK, file));
+    if (undone.isEmpty()) {
+      wayBack(bound, facts).ifPresent(file -> facts.put(WayBack.PLAYBOOK, file));
+    }
     if (options.policy().onFailure().rollsBack() && !isOnlyHarmful()
         && (!facts.containsKey(WayBack.PLAYBOOK) || continuation.filter(Continuation::aborting).isPresent())) {
       return environment.refuse("`--on-failure rollback` needs " + facts.getOrDefault(WayBack.ONLY_FOR,

@@ -100,8 +100,11 @@ public record Preparation(Environment environment, RunOptions options, Parts par
     var bound = Binder.bind(program, target.inventory(), options.groups(), settings, options.limit(),
         Integer.MAX_VALUE, diagnostics);
     display.tell(diagnostics.sorted());
+    if (bound.isEmpty() || !check.test(rollback)) {
+      return Optional.empty();
+    }
     // The operator may have typed the sudo password already.
-    return bound.filter(any -> check.test(rollback))
+    return bound
         .map(own -> new Bound(program, own.parameters(), own.groups(), own.addresses(),
             own.limit().map(this::onlyNamed),
             own.addresses().equals(undone.addresses()) ? undone.sudo() : own.sudo()));

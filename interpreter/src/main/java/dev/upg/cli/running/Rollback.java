@@ -34,9 +34,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
- * Rolls back a run whose own playbook is prepared: settles it, then shows what will happen, asks, and runs the playbook that it names.
+ * Rolls back a run. A rollback is a new run of the playbook that {@code @rollback} names.
  *
- * @param original that run
+ * <ol>
+ * <li>If the run was killed, or has left a command or a setting behind, restore what can be restored, with the run's own playbook.
+ * <li>Read from its journal which nodes it has changed, and what each ran before. Refuse if it has passed a point of no return.
+ * <li>Leave out the nodes that are already returned, given up, or outside {@code --limit}. Refuse a limit that omits a node that may be down.
+ * <li>Put the nodes that return with the same parameters into one batch. Batches with a node that may be down come first.
+ * <li>Show what will happen, and ask once.
+ * <li>Run the rollback playbook for each batch, and stop at the first that fails. {@link RolledBack} says how it takes the lock and ends the run.
+ * </ol>
+ *
+ * <p>With {@code --to}, {@link RollbackRoute} lists the runs to undo, and each gets a rollback of its own.
+ *
+ * @param original the run to undo, with its own playbook prepared
  * @param target has the parameters that it was given
  */
 public record Rollback(CommandLineRun original, RunStore store, Bound bound, RunTarget target, StopSignals signals) {

@@ -39,9 +39,9 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
   /** @param sources for each parameter of the function, the position of the member's parameter; -1 where its default applies */
   record Bound(CheckedFunction function, List<Integer> sources) {
     Resolution of(Resolution call) {
-      return new Resolution(Optional.of(function),
-          sources.stream().map(at -> Optional.of(at).filter(any -> at >= 0).flatMap(call.arguments()::get)).toList(),
-          function.signature().kind().effect());
+      List<Optional<Expression>> arguments = sources.stream()
+          .map(at -> at < 0 ? Optional.<Expression>empty() : call.arguments().get(at)).toList();
+      return new Resolution(Optional.of(function), arguments, function.signature().kind().effect());
     }
   }
 
@@ -228,9 +228,13 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
         return Optional.of("`" + parameter.name() + "` must take " + TypeErrors.a(offered.get().type()));
       }
     }
+    if (Types.accepts(member.result(), own.result())) {
+      return Optional.empty();
+    }
     return Optional.of(
-        member.result() == Type.Simple.NOTHING ? "must return nothing" : "must return " + TypeErrors.a(member.result()))
-        .filter(any -> !Types.accepts(member.result(), own.result()));
+        member.result() == Type.Simple.NOTHING
+            ? "must return nothing"
+            : "must return " + TypeErrors.a(member.result()));
   }
 
   private void missing(String member, String kind, String declaration) {

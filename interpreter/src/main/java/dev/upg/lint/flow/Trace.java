@@ -124,9 +124,12 @@ public final class Trace {
         var test = branch.condition();
         var truth = term.at(test).truth();
         add(term.at(test), outer, around);
-        Optional.of(branch.then()).filter(any -> truth.orElse(true)).ifPresent(block -> within.accept(block, term));
-        branch.otherwise().filter(any -> !truth.orElse(false))
-            .ifPresent(block -> within.accept(block, term.at(unless(test, block))));
+        if (truth.orElse(true)) {
+          within.accept(branch.then(), term);
+        }
+        if (!truth.orElse(false)) {
+          branch.otherwise().ifPresent(block -> within.accept(block, term.at(unless(test, block))));
+        }
       }
       case Statement.Ensure ensure -> {
         add(term.at(ensure.condition()), outer, around);

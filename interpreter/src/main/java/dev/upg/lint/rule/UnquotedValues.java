@@ -31,14 +31,21 @@ final class UnquotedValues {
   }
 
   private static boolean isOneOf(Expression.NameUse use, Place at) {
-    return at.declaration().flatMap(declaration -> at.module().function(declaration.name().text())).stream()
+    if (at.declaration().flatMap(declaration -> at.module().function(declaration.name().text())).stream()
         .flatMap(function -> function.signature().parameters().stream())
-        .anyMatch(parameter -> parameter.name().equals(use.name())
-            && (parameter.type() instanceof Type.Literals || parameter.type() == Type.Simple.INT))
-        || at.program().filter(any -> !(at.term(use).declaration() instanceof Parameter))
-            .map(program -> program.declaredParameters().get(use.name()))
-            .filter(parameter -> parameter.type() instanceof Type.Literals || parameter.type() == Type.Simple.INT)
-            .isPresent();
+        .anyMatch(parameter -> parameter.name().equals(use.name()) && isClosed(parameter.type()))) {
+      return true;
+    }
+    if (at.term(use).declaration() instanceof Parameter) {
+      return false;
+    }
+    return at.program().map(program -> program.declaredParameters().get(use.name()))
+        .filter(parameter -> isClosed(parameter.type())).isPresent();
+  }
+
+  /** Whether the type has only values that the playbook spells out, or only numbers. */
+  private static boolean isClosed(Type type) {
+    return type instanceof Type.Literals || type == Type.Simple.INT;
   }
 
   /** A value whose quotes the first shell removes before a second one parses it. */

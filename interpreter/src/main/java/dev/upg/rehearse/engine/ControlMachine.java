@@ -135,8 +135,9 @@ final class ControlMachine implements AutoCloseable {
     // The journal is deleted with the cluster, so its key needn't be slow to derive.
     var facts = new HashMap<>(Map.of("title", bound.program().title(), "playbook", playbook.file().toString(),
         "practice", "yes", RunKey.ROUNDS, "1"));
-    playbook.rollback().filter(any -> !bound.hasNothingToUndo())
-        .ifPresent(back -> facts.put(WayBack.PLAYBOOK, back.file().toString()));
+    if (!bound.hasNothingToUndo()) {
+      playbook.rollback().ifPresent(back -> facts.put(WayBack.PLAYBOOK, back.file().toString()));
+    }
     var request = new RunRequest(bound, directory, playbook.file(), List.of(stage.cluster.inventory()), facts,
         Optional.of(stage.cluster.description()), Optional.empty(), List.of(), continuation, Optional.empty(),
         stage.store, undone);

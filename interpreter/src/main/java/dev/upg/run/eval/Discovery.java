@@ -145,9 +145,11 @@ public final class Discovery {
     frame.program().doubts().forgetCandidates();
     var unknown = new ArrayList<Value>();
     for (var node : nodes) {
-      var kept = frame.ledger().notes().get(key(node.name()) + group.name()).filter(any -> mode != Mode.PROBE);
-      if (kept.isPresent() || mode == Mode.KEEP_ONLY || frame.ledger().isGivenUp(node.name())) {
-        use(node, decode(kept.map(note -> note.value()).orElse("")));
+      var kept = frame.ledger().notes().get(key(node.name()) + group.name());
+      if (kept.isPresent() && mode != Mode.PROBE) {
+        use(node, decode(kept.get().value()));
+      } else if (mode == Mode.KEEP_ONLY || frame.ledger().isGivenUp(node.name())) {
+        use(node, decode(""));
       } else {
         unknown.add(node);
       }
@@ -221,7 +223,7 @@ public final class Discovery {
   }
 
   private Optional<String> source(Map<String, String> texts) {
-    return Optional.ofNullable(texts.get(SOURCE)).filter(any -> !group.type().variables().containsKey(SOURCE));
+    return group.type().variables().containsKey(SOURCE) ? Optional.empty() : Optional.ofNullable(texts.get(SOURCE));
   }
 
   /**
@@ -323,8 +325,10 @@ public final class Discovery {
           .help(
               "Set it in the inventory. The server is down or can't be inspected, and no earlier run or peer shows it."));
     });
-    Optional.ofNullable(texts.get(USER)).filter(any -> !group.type().variables().containsKey(USER))
-        .ifPresent(user -> values.put(USER, Value.text(user)));
+    var user = texts.get(USER);
+    if (user != null && !group.type().variables().containsKey(USER)) {
+      values.put(USER, Value.text(user));
+    }
     guesses(texts).forEach(name -> origins.putIfAbsent(List.of(node.name(), name), new Origin("", true)));
     var kept = texts.entrySet().stream()
         .filter(text -> values.containsKey(text.getKey()) || text.getKey().equals(GUESSES));
@@ -378,13 +382,14 @@ public final class Discovery {
   /** The values of the group's variables that the inventory doesn't set. */
   private Map<String, Value> typed(Value.NodeRef node, Map<String, String> texts) {
     var values = new LinkedHashMap<String, Value>();
-    group.type().variables().forEach((name, type) -> Optional.ofNullable(texts.get(name))
-        .filter(any -> !node.variables().containsKey(name))
-        .ifPresent(text -> values.put(name,
-            Binder.discovered(text, type).orElseThrow(() -> Failure.of(Code.BAD_NODE_VARIABLE,
-                "The `" + name + "` that was found on `" + node.name() + "` is not a valid `" + type + "`",
-                lambda.span(),
-                "set it in the inventory")))));
+    group.type().variables().forEach((name, type) -> {
+      var text = texts.get(name);
+      if (text != null && !node.variables().containsKey(name)) {
+        values.put(name, Binder.discovered(text, type).orElseThrow(() -> Failure.of(Code.BAD_NODE_VARIABLE,
+            "The `" + name + "` that was found on `" + node.name() + "` is not a valid `" + type + "`", lambda.span(),
+            "set it in the inventory")));
+      }
+    });
     return values;
   }
 

@@ -42,8 +42,10 @@ public record DownNodes(Frame frame) {
 
   /** Empty unless this is a rollback. The library of an earlier release lacks the mark {@code @interlock}. */
   static Optional<Start> of(Bound bound) {
-    return bound.undone().filter(any -> !bound.program().hasOtherLibrary())
-        .map(run -> new Start(run.down(), Interlocks.of(bound.program())));
+    if (bound.program().hasOtherLibrary()) {
+      return Optional.empty();
+    }
+    return bound.undone().map(run -> new Start(run.down(), Interlocks.of(bound.program())));
   }
 
   /** The nodes that these entries, of a run's rollbacks in their order, have changed without finding them up. */

@@ -66,9 +66,13 @@ final class EndObservation {
   }
 
   private Optional<StatusProbe> statusProbe(Frame frame) {
-    return StatusProbe.ofPlaybook(frame).or(() -> run.ledger().now()
-        .filter(any -> frame.module().reachableFunctions().anyMatch(function -> function.marks().has(Mark.Kind.STATUS)))
-        .flatMap(history -> new Retrace(program.bound().program().unit().statements(), frame, history).status()));
+    var own = StatusProbe.ofPlaybook(frame);
+    if (own.isPresent()
+        || frame.module().reachableFunctions().noneMatch(function -> function.marks().has(Mark.Kind.STATUS))) {
+      return own;
+    }
+    return run.ledger().now()
+        .flatMap(history -> new Retrace(program.bound().program().unit().statements(), frame, history).status());
   }
 
   /** Ends the probes, and returns whether they had begun. From any thread. */

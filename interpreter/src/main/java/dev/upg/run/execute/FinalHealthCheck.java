@@ -181,7 +181,9 @@ final class FinalHealthCheck {
       ledger.write(now -> new Moment.AllUp(now));
     }
     record(answer);
-    var passes = Optional.of(answer.what == Kind.HEALTHY).filter(any -> answer.what != Kind.HEALTH_UNKNOWN);
+    var passes = answer.what == Kind.HEALTH_UNKNOWN
+        ? Optional.<Boolean>empty()
+        : Optional.of(answer.what == Kind.HEALTHY);
     reporter.report(now -> new RunEvent.Observed(now, versions, new ClusterStatus.Health(now, passes, answer.text())));
   }
 

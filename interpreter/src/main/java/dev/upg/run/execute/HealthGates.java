@@ -69,7 +69,9 @@ final class HealthGates {
     downProbes.called(function, arguments, frame);
     if (function.marks().has(Mark.Kind.DISRUPTS) || function.marks().has(Mark.Kind.STARTS)) {
       var given = new HealthCheck.Gate(function, arguments, call, frame).singledOut();
-      given.stream().filter(any -> given.size() == 1).forEach(node -> targets.put(frame.place(), node));
+      if (given.size() == 1) {
+        targets.put(frame.place(), given.iterator().next());
+      }
       try {
         return body.get();
       } finally {
@@ -86,7 +88,9 @@ final class HealthGates {
     }
     if (isNodeGate(function)) {
       var nodes = new HashSet<>(new HealthCheck.Gate(function, arguments, call, frame).singledOut());
-      frame.node().filter(any -> nodes.isEmpty()).ifPresent(nodes::add);
+      if (nodes.isEmpty()) {
+        frame.node().ifPresent(nodes::add);
+      }
       nodes.forEach(passed::remove);
       var result = callGate(frame, body);
       if (HealthCheck.Gate.problem(result).isEmpty()) {

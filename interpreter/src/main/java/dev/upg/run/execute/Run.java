@@ -171,7 +171,9 @@ public final class Run implements Stoppable {
         return Outcome.STOPPED;
       }
       // A rollback that is abandoned before its first change leaves the other run as it was.
-      rolledBack.filter(any -> !recording.aborting() || ledger.state().hasSent(Place.ROOT)).ifPresent(this::close);
+      if (!recording.aborting() || ledger.state().hasSent(Place.ROOT)) {
+        rolledBack.ifPresent(this::close);
+      }
       top = Optional.of(frame);
       return recording.aborting() ? Outcome.ABORTED : Outcome.SUCCEEDED;
     } catch (Failure cause) {
@@ -299,11 +301,12 @@ public final class Run implements Stoppable {
     if (outcome == Outcome.SUCCEEDED) {
       ledger.state().succeeded();
     }
-    observation.run(top.filter(any -> recording.aborting() || rolledBack.isPresent()), outcome, failure);
+    observation.run(recording.aborting() || rolledBack.isPresent() ? top : Optional.empty(), outcome, failure);
     var status = failure.status();
-    Acceptances.unused(program.bound(), ledger.state().accepted().stream().map(RunEvent.Accepted::code).toList())
-        .stream()
-        .filter(any -> !recording.aborting()).forEach(this::say);
+    if (!recording.aborting()) {
+      Acceptances.unused(program.bound(), ledger.state().accepted().stream().map(RunEvent.Accepted::code).toList())
+          .forEach(this::say);
+    }
     audit.report(failure.diagnostic().isEmpty());
     reporter.report(now -> new RunEvent.RunEnded(now, outcome, took, status, ledger.state().status(false).nodes(),
         !ledger.state().hasSent(Place.ROOT), failure.waitingFor()));

@@ -77,15 +77,13 @@ final class RunFailure {
   }
 
   void report(Failure cause) {
-    waitingFor = cause.unanswered().filter(any -> isAllElseWell(cause));
+    waitingFor = cause.unanswered().isPresent() && isAllElseWell(cause) ? cause.unanswered() : Optional.empty();
     var lost = bound.addresses().entrySet().stream()
         .filter(node -> ledger.jobs().isLost(node.getValue()) && !ledger.isGivenUp(node.getKey()))
         .map(Map.Entry::getKey).toList();
     // Several nodes that are unreachable at once are more likely cut off than dead.
-    options = Stream
-        .concat(cause.resumeOption().or(nodeFailures::option).stream(),
-            lost.stream().filter(any -> lost.size() == 1).map(Option::givingUp))
-        .toList();
+    var giveUp = lost.size() == 1 ? Stream.of(Option.givingUp(lost.getFirst())) : Stream.<Option>empty();
+    options = Stream.concat(cause.resumeOption().or(nodeFailures::option).stream(), giveUp).toList();
     report(nodeFailures.beside(cause.diagnostic()));
   }
 

@@ -143,7 +143,7 @@ final class Undo {
       run.stopping().undisturbed(() -> always.frame().in(top.context()).shield().run(always.block()));
       return Optional.empty();
     } catch (Failure failure) {
-      return Optional.of(failure).filter(any -> failure.goneNode().isEmpty());
+      return failure.goneNode().isEmpty() ? Optional.of(failure) : Optional.empty();
     } catch (NotKnown unknown) {
       var at = always.block().span();
       run.reporter().report(now -> new RunEvent.Drifted(now, "The `always` block at " + at.file().name() + ":"

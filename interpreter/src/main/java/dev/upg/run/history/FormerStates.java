@@ -79,11 +79,13 @@ final class FormerStates {
             node -> !node.isGivenUp() && (node.status().state() == State.MAY_BE_DOWN || isWorkedOn(node, takenDown)))
         .sorted(Comparator.comparing(node -> !node.isLeftDown()))
         .forEach(node -> changed.put(node.name(), returning(node.name())));
+    if (changed.isEmpty()) {
+      return Optional.empty();
+    }
     var obstacle = finalized(attempts).map(what -> "the run " + what)
         .or(() -> obstacles.entrySet().stream().filter(one -> changed.containsKey(one.getKey()))
             .map(Map.Entry::getValue).findFirst());
-    return playbook.filter(any -> !changed.isEmpty())
-        .map(name -> new WayBack(name, changed, Map.copyOf(reported), obstacle));
+    return playbook.map(name -> new WayBack(name, changed, Map.copyOf(reported), obstacle));
   }
 
   /** What the run has done, if it has begun to finalize. A command that failed may have had its effect. */

@@ -21,7 +21,22 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What a process replays: the state that earlier processes have left, with the answers that still count. Thread-safe. */
+/**
+ * The replay: what earlier processes have recorded, and which of their answers still count. Thread-safe.
+ *
+ * <p>A resume runs the playbook again from its first statement, and asks this class about each place that it reaches:
+ *
+ * <ol>
+ * <li>The constructor applies all entries, in their order, to one tree of places. {@link Reopening} removes the results of work that must be repeated.
+ * <li>{@link KeptProbes} then removes the answers of probes on which no begun change depends, so those probes are sent again.
+ * <li>A probe or a change that still has an answer gets that answer, and nothing is sent. For a change, the request must be the recorded one.
+ * <li>A loop that has begun gets its recorded list, and doesn't repeat its finished items.
+ * <li>Whatever has no answer is sent to the node and recorded, as in a new run.
+ * </ol>
+ *
+ * <p>A change that was sent but has no result is settled first: upg reads the result from the node. If that is lost, {@code on resume} or the
+ * operator decides.
+ */
 public final class History {
   private final List<Entry> entries;
   private final boolean probesAgain;
@@ -313,10 +328,12 @@ public final class History {
       int lastChange = tree.attempts(place)
           .filter(change -> change.wasSent() && !(change.index > refusal.index() && change.key.isIn(Part.LEAVE)))
           .mapToInt(change -> change.index).max().orElse(PlaceState.NEVER);
+      if (item.lastHeld <= lastChange) {
+        return Optional.empty();
+      }
       return Optional.of(new Refusal(refusal.gate().probes(),
           inside.stream().skip(1).filter(state -> state.doneAt > lastChange && state.sent == 0)
-              .sorted(Comparator.comparingInt(state -> state.doneAt)).map(state -> state.place).toList()))
-          .filter(any -> item.lastHeld > lastChange);
+              .sorted(Comparator.comparingInt(state -> state.doneAt)).map(state -> state.place).toList()));
     }));
   }
 
@@ -326,10 +343,15 @@ public final class History {
    * @param equal how many equal items come before it
    */
   public Optional<Place> olderItem(Place loop, Value value, LongSupplier equal) {
-    return Optional.of(loop).filter(any -> OlderFormats.format(entries) < JournalFile.FORMAT)
-        .map(older -> loop.then(new Step.Item(value.show(), 0))).filter(place -> isKnown(place) || isStarted(place))
-        .filter(place -> equal.getAsLong() < Math.max(1,
-            all(Entry.Done.class).filter(done -> done.place().equals(place)).count()));
+    if (OlderFormats.format(entries) >= JournalFile.FORMAT) {
+      return Optional.empty();
+    }
+    var place = loop.then(new Step.Item(value.show(), 0));
+    if (!isKnown(place) && !isStarted(place)) {
+      return Optional.empty();
+    }
+    long finished = all(Entry.Done.class).filter(done -> done.place().equals(place)).count();
+    return equal.getAsLong() < Math.max(1, finished) ? Optional.of(place) : Optional.empty();
   }
 
   // Scopes

@@ -209,7 +209,7 @@ public final class RunSession {
     }
     try (var observer = front.observe(journal.folder())) {
       // A read-only run has just checked the cluster, and changed nothing since.
-      var lastLook = Optional.of(LAST_LOOK).filter(any -> !request.isReadOnly());
+      var lastLook = request.isReadOnly() ? Optional.<Duration>empty() : Optional.of(LAST_LOOK);
       return run(journal, new Cluster(connector, hold, request.practice(), lastLook), status, observer, fencing);
     } finally {
       hold.end(journal.record(), front::hint);
@@ -368,7 +368,7 @@ public final class RunSession {
   /** What other runs did to the nodes of a run that is continued or rolled back; an abort that has nothing to restore can't undo it. */
   private void requireStillWanted(ClusterHold hold, RunJournal journal) throws InterruptedException, Refused {
     var own = journal.earlier();
-    var undone = request.rollsBack().filter(any -> continuation.isEmpty());
+    var undone = continuation.isEmpty() ? request.rollsBack() : Optional.<RolledBack>empty();
     if (continuation
         .map(run -> run.aborting() && own.scopes().isEmpty() && own.inherited().isEmpty() && own.cut().isEmpty())
         .orElse(undone.isEmpty())) {

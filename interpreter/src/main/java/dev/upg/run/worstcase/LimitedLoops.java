@@ -126,12 +126,14 @@ final class LimitedLoops {
   }
 
   private void noteEmptied(Cut cut, Place place) {
-    blockOf(place).filter(any -> !cut.items().isEmpty() && servesOthers(cut.loop(), place))
-        .ifPresent(block -> emptied.computeIfAbsent(block, any -> new ArrayList<>()).add(cut));
+    var block = blockOf(place);
+    if (block.isPresent() && !cut.items().isEmpty() && servesOthers(cut.loop(), place)) {
+      emptied.computeIfAbsent(block.get(), any -> new ArrayList<>()).add(cut);
+    }
   }
 
   private static Optional<Span> blockOf(Place place) {
-    return place.around().block().filter(any -> place.around().work() == Place.Work.OWN);
+    return place.around().work() == Place.Work.OWN ? place.around().block() : Optional.empty();
   }
 
   private static boolean servesOthers(Foreach loop, Place place) {
@@ -149,7 +151,10 @@ final class LimitedLoops {
 
   /** The list without the items that the test is known to reject. The library nests its tests too deeply to try each item. */
   AbstractValue filtered(AbstractValue.Listed list, UnaryOperator<AbstractValue> test, Span at) {
-    return limited.filter(any -> !at.file().name().startsWith(Library.PREFIX)).flatMap(any -> candidates(list.item()))
+    if (limited.isEmpty() || at.file().name().startsWith(Library.PREFIX)) {
+      return list;
+    }
+    return candidates(list.item())
         .map(all -> all.stream().filter(one -> mayHold(test.apply(one.item()))).toList())
         .map(kept -> new AbstractValue.Listed(list.count(), either(kept))).orElse(list);
   }

@@ -185,8 +185,9 @@ final class Trial {
     var next = screen.commands().stream().filter(line -> line.title().equals("continue")).map(Exit.Line::command)
         .findFirst().orElse("");
     reruns = next.contains("--rerun") || (wasFixed && RERUN.matcher(text).find());
-    edited = Optional.of(story.rerunsEdits() ? "rerun" : "skip").filter(any -> next.contains("--edited"))
-        .or(() -> edited);
+    if (next.contains("--edited")) {
+      edited = Optional.of(story.rerunsEdits() ? "rerun" : "skip");
+    }
     // Without the dead node, the playbook may be unable to continue.
     return wasFixed && hadGivenUp && !next.contains("--edited") ? Verb.ABORT : wanted;
   }

@@ -400,7 +400,7 @@ final class Upg {
         }
         cluster.log.note(Event.Topic.YES, question.replace('\n', ' '));
         return true;
-      }, Optional.<FailurePolicy>of(this::decide).filter(any -> invocation.hasTerminal()));
+      }, invocation.hasTerminal() ? Optional.<FailurePolicy>of(this::decide) : Optional.empty());
     }
 
     /** Starts only the servers that the question names. */
