@@ -30,7 +30,7 @@ class FeatureTableTest {
       new Column("[Trial](#trying-the-new-program)", DatabaseFeatures::trial),
       new Column("[Sees backups](#backups)", DatabaseFeatures::backups),
       new Column("[`at_once`](#several-servers-at-once)", DatabaseFeatures::atOnce),
-      new Column("[`--give-up`](#a-machine-that-is-dead)", DatabaseFeatures::giveUp),
+      new Column("[`--give-up`](#a-dead-machine)", DatabaseFeatures::giveUp),
       new Column("[Repair](#a-server-that-is-down)", DatabaseFeatures::repair),
       new Column("[Leaders return](#who-leads-at-the-end)", DatabaseFeatures::leaders),
       new Column("[Finalize](#the-point-of-no-return)", DatabaseFeatures::finalizing),
