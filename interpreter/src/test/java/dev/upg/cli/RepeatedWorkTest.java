@@ -265,6 +265,27 @@ final class RepeatedWorkTest extends ServersInFolders {
     assertEquals("quiet prepare checked migrate loud", log("b"));
   }
 
+  /** The library's last check is such a wait. */
+  @ParameterizedTest
+  @CsvSource({"''", "'repeating { say \"not yet\" }'"})
+  void aLeaderThatAWaitsConditionRefusesIsChangedLast(String repeating) throws IOException {
+    failing("""
+        probe may_stop(node: node { home: path }) -> bool {
+          require not has(node, "leads") or has(db[1], "migrated")
+          return true
+        }
+        foreach node in db order by has(node, "leads") {
+          remote node in node.home timeout 5s "./db prepare; test -e ../b/log || touch leads"
+          wait until has(node, "log") timeout 2s
+          wait until may_stop(node) timeout 2s %s
+          remote node in node.home timeout 5s "./db migrate; touch migrated"
+        }
+        """.formatted(repeating));
+    var resumed = run("resume");
+    assertEquals(Exit.FINE, resumed.code(), resumed.toString());
+    assertEquals("prepare migrate, prepare migrate", log("a") + ", " + log("b"));
+  }
+
   @ParameterizedTest
   @CsvSource({"'not has(node, \"up\")', './db stop', 'test ! -e broken-2 && ./db start'",
       "'has(node, \"leads\")', './db restart; touch leads', 'test ! -e broken-2 && ./db join'"})

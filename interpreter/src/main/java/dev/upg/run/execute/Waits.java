@@ -62,12 +62,15 @@ record Waits(Ledger ledger, HealthGates gates, RepeatPolicy repeatPolicy) {
     }
   }
 
-  /** A condition that fails, as when its server has died, leaves the changes before it in doubt just as a timeout does. */
+  /**
+   * A condition that fails, as when its server has died, is a failed check just as a timeout is. A statement of the {@code repeating} block has
+   * recorded its own failure, which is no judgement any more.
+   */
   private boolean poll(Polling polling, WaitUntil wait, Frame frame) {
     try {
       return polling.run();
     } catch (Failure failure) {
-      if (failure.isJudgement() && wait.repeating().isEmpty()) {
+      if (failure.isJudgement()) {
         frame.verdict(wait.condition(), Entry.Gate.Verdict.FAILED);
       }
       throw failure;

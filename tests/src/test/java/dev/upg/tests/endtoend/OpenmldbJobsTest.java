@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
+import dev.upg.cases.ListJournal;
 import dev.upg.run.event.RunEvent.Outcome;
+import dev.upg.run.state.Recording;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,6 +106,33 @@ class OpenmldbJobsTest {
       run.assertAsBefore();
       run.assertNothingLost();
     }
+  }
+
+  @Test
+  void aNameserverThatLeadsAfterItsFailedStopGoesLast() throws Exception {
+    try (var cluster = new OpenmldbUpgrade()) {
+      var script = cluster.file("host-2", "nameserver/bin/start.sh");
+      var original = Files.readString(script);
+      Files.writeString(script, original.replaceFirst("\n", "\nif [ \\$1 = stop ]; then exit 2; fi\n"));
+      var journal = new ListJournal();
+      assertFails(upgradeNameservers(cluster, journal, "first"), "A command failed on `nameserver-2`");
+
+      Files.writeString(script, original);
+      cluster.crash("nameserver-1");
+      cluster.start("nameserver-1");
+      assertFails(upgradeNameservers(cluster, journal, "second"), "nameserver-2 became the leader");
+      assertEquals(1, cluster.component("nameserver-2").starts());
+
+      assertSucceeds(upgradeNameservers(cluster, journal, "third"));
+      assertEquals("0.9.2", cluster.component("nameserver-1").version());
+      assertEquals("0.9.2", cluster.component("nameserver-2").version());
+    }
+  }
+
+  private static Upgrade.Result upgradeNameservers(OpenmldbUpgrade cluster, ListJournal journal, String process)
+      throws IOException {
+    return cluster.run("upgrade.upg", Map.of("components", List.of("nameserver")), event -> false,
+        new Recording(journal, journal.history(), process, false));
   }
 
   @Test
