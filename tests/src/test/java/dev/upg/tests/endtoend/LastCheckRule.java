@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Asserts on a journal that whatever takes a server out of service directly follows a last check for its node: a stop, a restart, a reboot, and the
@@ -28,8 +27,9 @@ import java.util.stream.Stream;
 public final class LastCheckRule {
   /** The interpreter repeats a check that is five seconds old, however slow the machine is. It sends no request between that and the intent. */
   private static final Duration LIFETIME = Duration.ofSeconds(15);
+  private static final String DRAIN = "_drain";
   /** No mark identifies a hand-over. The last two move the leaders of Pegasus's and OpenMLDB's partitions. */
-  private static final Set<String> HAND_OVERS = Set.of("transfer_leadership", "hand_over", "migrate_node", "_drain");
+  private static final Set<String> HAND_OVERS = Set.of("transfer_leadership", "hand_over", "migrate_node", DRAIN);
   /** OpenMLDB repairs replicas before it moves any leader, and within its {@code stop}. That takes nothing out of service. */
   private static final String REPAIR = "recover_replicas";
   /**
@@ -45,6 +45,7 @@ public final class LastCheckRule {
   private final Map<String, Turn> turns = new HashMap<>();
   private final Map<Place, Entry.Intent> intents = new HashMap<>();
   private final List<String> violations = new ArrayList<>();
+  private List<String> lastChecked = List.of();
 
   /** The work on one node. */
   private static final class Turn {
@@ -117,6 +118,7 @@ public final class LastCheckRule {
   }
 
   private void checked(Moment.LastCheck check) {
+    lastChecked = List.copyOf(check.nodes());
     for (var node : check.nodes()) {
       turn(node).checked = check.at();
       turn(node).flaw = "";
@@ -155,10 +157,16 @@ public final class LastCheckRule {
     return intent.key().calls().stream().anyMatch(HAND_OVERS::contains);
   }
 
-  /** The node whose turn it is. The change may be sent to another, also from a loop within that turn. */
+  /**
+   * The node whose turn it is. The change may be sent to another, also from a loop within that turn. Outside a loop over nodes, the journal doesn't
+   * say whose leaders a drain moves, so that is taken from the last check.
+   */
   private String subject(Entry.Intent intent) {
-    var outermostFirst = intent.key().itemNames().toList().reversed();
-    var candidates = Stream.concat(outermostFirst.stream(), intent.node().stream()).toList();
+    var candidates = new ArrayList<>(intent.key().itemNames().toList().reversed());
+    if (intent.key().calls().contains(DRAIN)) {
+      candidates.addAll(lastChecked);
+    }
+    intent.node().ifPresent(candidates::add);
     return intent.target().orElse(candidates.isEmpty() ? "" : candidates.getFirst());
   }
 
