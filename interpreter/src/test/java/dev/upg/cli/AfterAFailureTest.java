@@ -3,6 +3,7 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.Gate;
 import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
@@ -33,7 +34,7 @@ final class AfterAFailureTest extends CommandsInFolder {
   void aServerThatDiesAtOnce() throws IOException {
     write("hosts.ini", "[db]\na ansible_connection=local home=" + folder + "\n");
     write("start.sh", "#!/bin/sh\necho started >> starts\n[ -e broken ] || touch up\n");
-    assertTrue(folder.resolve("start.sh").toFile().setExecutable(true));
+    Executable.make(folder.resolve("start.sh"));
     write("broken", "");
     write("starts", "");
   }

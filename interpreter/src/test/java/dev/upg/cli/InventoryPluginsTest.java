@@ -2,9 +2,9 @@ package dev.upg.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.upg.Executable;
 import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ class InventoryPluginsTest extends InProject {
     assumeTrue(Stream.of(path.split(":")).anyMatch(one -> Files.isExecutable(Path.of(one, "ansible-inventory"))),
         "ansible-core isn't installed");
     session.with("PATH", path);
-    assertTrue(write("inventory/20-cloud.sh", "#!/bin/sh\n" + body).toFile().setExecutable(true));
+    Executable.make(write("inventory/20-cloud.sh", "#!/bin/sh\n" + body));
   }
 
   @Test

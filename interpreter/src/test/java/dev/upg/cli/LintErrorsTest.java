@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.upg.Executable;
 import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ final class LintErrorsTest {
   void files() throws IOException {
     write("hosts.ini", "[kv]\nkv-1 ansible_connection=local home=" + folder + "\n");
     write("kv", "#!/bin/sh\necho \"$1\" >> ran\ntest ! -e broken\n");
-    assertTrue(folder.resolve("kv").toFile().setExecutable(true));
+    Executable.make(folder.resolve("kv"));
     playbook("");
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.Golden;
 import dev.upg.cli.linting.Shellcheck;
 import dev.upg.cli.terminal.Exit;
@@ -229,7 +230,7 @@ final class LintRulesTest {
     var file = folder.resolve("bin/shellcheck");
     Files.createDirectories(file.getParent());
     Files.writeString(file, "#!/bin/sh\n" + script);
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Executable.make(file);
   }
 
   private String shown(String... commands) {

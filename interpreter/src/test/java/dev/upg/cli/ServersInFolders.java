@@ -1,8 +1,8 @@
 package dev.upg.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.run.journal.RunFolder;
 import java.io.IOException;
@@ -47,7 +47,7 @@ abstract class ServersInFolders extends CommandsInFolder {
       var home = Files.createDirectory(folder.resolve(name));
       hosts.append(name).append(" ansible_connection=local home=").append(home).append('\n');
       Files.writeString(home.resolve("db"), DB);
-      assertTrue(home.resolve("db").toFile().setExecutable(true));
+      Executable.make(home.resolve("db"));
       Files.writeString(home.resolve("version"), "1\n");
       Files.writeString(home.resolve("weight"), "100\n");
       Files.createFile(home.resolve("up"));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.upg.Executable;
 import dev.upg.Golden;
 import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
@@ -80,7 +81,7 @@ class TestCommandTest {
   @Test
   void anInventoryScriptIsNotRun() throws IOException {
     write("tests/hosts.sh", "#!/bin/sh\ntouch " + folder + "/ran\necho {}\n");
-    assertTrue(folder.resolve("tests/hosts.sh").toFile().setExecutable(true));
+    Executable.make(folder.resolve("tests/hosts.sh"));
     write("tests/a.case", "inventory hosts.sh\nrun 1\nvalue 1\n");
     assertEquals(Exit.PROBLEMS, upg("test tests/a.case").code());
     assertFalse(Files.exists(folder.resolve("ran")));

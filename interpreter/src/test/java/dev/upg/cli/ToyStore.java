@@ -1,5 +1,6 @@
 package dev.upg.cli;
 
+import dev.upg.Executable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,12 +32,12 @@ record ToyStore(Path root) {
     for (var node : NODES) {
       var home = Files.createDirectories(root.resolve(node));
       Files.createFile(home.resolve("up"));
-      Files.writeString(home.resolve("kv"), """
+      Executable.make(Files.writeString(home.resolve("kv"), """
           #!/bin/sh
           case $1 in stop | off | restart | cycle) rm -f up ;; esac
           case $1 in start | on | restart | cycle) [ -e broken ] || touch up ;; esac
           case $1 in count) if [ -e up ]; then echo 1; else echo 0; fi ;; esac
-          """).toFile().setExecutable(true);
+          """));
       hosts.append(node).append(" ansible_connection=local home=").append(home).append('\n');
     }
     Files.writeString(root.resolve("hosts.ini"), hosts);

@@ -1,8 +1,8 @@
 package dev.upg.practice;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.transport.host.Command;
 import dev.upg.transport.host.OutputListener;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ final class ProbeShellTest {
       "trap 'echo end' EXIT; cd /; echo \"${x-unset}\"; x=1", "cat; exec echo replaced",
       "kill -0 $$ && tr '\\0' ' ' </proc/$$/cmdline"})
   void aScriptBehavesAsInAShellOfItsOwn(String text) throws Exception {
-    assertTrue(Files.writeString(home.resolve("script"), "#!/bin/sh\n" + text + "\n").toFile().setExecutable(true));
+    Executable.make(Files.writeString(home.resolve("script"), "#!/bin/sh\n" + text + "\n"));
     var command = Command.of("./script one two", Duration.ofMinutes(1));
     try (var host = new DirectHost(new SshHost("kv-1", home, "127.0.0.1", 0), Map.of())) {
       host.shareProbeShell(home);

@@ -3,6 +3,7 @@ package dev.upg.inventory.vault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.upg.Executable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,7 +117,7 @@ class VaultKeysTest {
 
   private void program(String name, String line) throws IOException {
     var file = Files.writeString(folder.resolve(name), "#!/bin/sh\n" + line + "\n");
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    Executable.make(file);
   }
 
   private static VaultText sample(String name) throws IOException, VaultFailure {

@@ -3,6 +3,7 @@ package dev.upg.transport.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.transport.host.Command;
 import dev.upg.transport.host.OutputListener;
 import dev.upg.transport.host.Upload;
@@ -53,8 +54,7 @@ final class ProcessCountTest {
       var file = Files.write(home.resolve("file"), new byte[500_000]);
       assertAtMost(3, runner, () -> upload(file));
       // The real sudo forks by itself, and doesn't run under strace without root.
-      assertTrue(Files.writeString(home.resolve("bin/sudo"), "#!/bin/sh\nshift 4\nexec \"$@\"\n").toFile()
-          .setExecutable(true));
+      Executable.make(Files.writeString(home.resolve("bin/sudo"), "#!/bin/sh\nshift 4\nexec \"$@\"\n"));
       assertAtMost(3, runner,
           () -> new Command("echo out", Optional.of("db"), Optional.empty(), Map.of("A", "b"),
               Optional.of("select 1;\n"),

@@ -2,8 +2,8 @@ package dev.upg.transport.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.transport.host.Command;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
@@ -76,7 +76,7 @@ final class RecheckTest {
   @Test
   void renewalsUseTheShellUnlessItHasBeenSilent() throws Exception {
     try (var machine = new ProcessMachine(home, "dash")) {
-      assertTrue(Files.writeString(home.resolve("bin/date"), "#!/bin/sh\ncat ~/time").toFile().setExecutable(true));
+      Executable.make(Files.writeString(home.resolve("bin/date"), "#!/bin/sh\ncat ~/time"));
       Files.writeString(home.resolve("time"), "1000000000");
       var runner = machine.runner();
       var renewal = new Command(NodeScript.LOCK.with(List.of("hold", "key", "", "ann", "", "run=ann\n")),

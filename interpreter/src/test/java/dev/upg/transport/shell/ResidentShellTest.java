@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.upg.Executable;
 import dev.upg.Thorough;
 import dev.upg.transport.host.Command;
 import dev.upg.transport.host.CommandResult;
@@ -188,10 +189,10 @@ final class ResidentShellTest {
     assumeTrue(System.getProperty("user.name").equals("root"), "only root can always use sudo");
     try (var machine = new ProcessMachine(home, shell)) {
       // sudo would look for `sh` on a PATH of its own.
-      assertTrue(Files
+      Executable.make(Files
           .writeString(home.resolve("bin/sudo"), "#!/bin/sh\nshift 4\nexec " + ProcessMachine.installed("sudo")
-              + " -n -u nobody -- env PATH=\"$PATH\" \"$@\"\n")
-          .toFile().setExecutable(true) && home.toFile().setExecutable(true, false));
+              + " -n -u nobody -- env PATH=\"$PATH\" \"$@\"\n"));
+      assertTrue(home.toFile().setExecutable(true, false));
       var runner = machine.runner();
       for (var input : List.of("", "\0\1", " -n \\n %s\t升级\r\n\n", "x".repeat(4096), "x".repeat(4097),
           "x".repeat(100_000))) {

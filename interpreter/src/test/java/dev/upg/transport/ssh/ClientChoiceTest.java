@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.Sshd;
 import dev.upg.practice.FreePorts;
 import dev.upg.transport.host.Command;
@@ -160,7 +161,7 @@ final class ClientChoiceTest {
 
       var wrapper = Files.writeString(folder.resolve("wrapper"), "#!/bin/sh\nexec ssh -o HostName=127.0.0.1 -p "
           + server.port() + " \"$@\"\n");
-      assertTrue(wrapper.toFile().setExecutable(true));
+      Executable.make(wrapper);
       var wrapped = new HostAddress(DB.host(), DB.port(), DB.user(), DB.identityFile(),
           new SshArguments(Optional.of(wrapper.toString()), Optional.empty(), List.of()), false);
       assertEquals("in", echo(wrapped, "HostName 127.0.0.1", "Port " + FreePorts.next()));

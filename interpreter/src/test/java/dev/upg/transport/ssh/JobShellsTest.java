@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.upg.Executable;
 import dev.upg.Thorough;
 import dev.upg.transport.host.Command;
 import dev.upg.transport.host.Host;
@@ -324,7 +325,7 @@ final class JobShellsTest {
 
   private void tool(String name, String command) throws IOException {
     var file = Files.writeString(tools.resolve(name), "#!/bin/sh\nexec " + command + " \"$@\"\n");
-    assertTrue(file.toFile().setExecutable(true));
+    Executable.make(file);
   }
 
   private static Optional<Path> program(String name) {

@@ -1,11 +1,11 @@
 package dev.upg.tests.ci;
 
+import dev.upg.Executable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class Checkout {
     var program = "#!/bin/sh\nexec '" + System.getProperty("java.home") + "/bin/java' -XX:TieredStopAtLevel=1 -cp '"
         + System.getProperty("java.class.path") + "' dev.upg.cli.Main \"$@\"\n";
     Files.writeString(upg.resolve("upg"), program);
-    Files.setPosixFilePermissions(upg.resolve("upg"), PosixFilePermissions.fromString("rwxr-xr-x"));
+    Executable.make(upg.resolve("upg"));
   }
 
   Path upg() {

@@ -3,11 +3,11 @@ package dev.upg.tests.dolphindb;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.tests.library.OnThisMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class HostScriptsTest {
         *) exit 4 ;;
         esac
         """.formatted(facts));
-    Files.setPosixFilePermissions(systemctl, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Executable.make(systemctl);
     return said("server.restarting_unit(node, [\"4710\", \"4711\"], systemctl: \"" + systemctl + "\")");
   }
 

@@ -3,6 +3,7 @@ package dev.upg.tests.dolphindb;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.Executable;
 import dev.upg.Thorough;
 import dev.upg.cases.CaseFile;
 import dev.upg.cases.CaseRun;
@@ -15,7 +16,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +62,7 @@ class ProcessesTest {
     port = FreePorts.next();
     Files.createDirectory(home.resolve("clusterDemo"));
     Files.writeString(home.resolve("dolphindb"), NODE);
-    Files.setPosixFilePermissions(home.resolve("dolphindb"), PosixFilePermissions.fromString("rwxr-xr-x"));
+    Executable.make(home.resolve("dolphindb"));
   }
 
   @AfterEach

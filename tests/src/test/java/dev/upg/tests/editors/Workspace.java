@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.upg.Executable;
 import dev.upg.Golden;
 import dev.upg.tests.check.Programs;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -30,7 +30,7 @@ record Workspace(Path directory) {
         #!/bin/sh
         exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC dev.upg.cli.Main "$@"
         """);
-    Files.setPosixFilePermissions(upg, PosixFilePermissions.fromString("rwx------"));
+    Executable.make(upg);
     return workspace;
   }
 

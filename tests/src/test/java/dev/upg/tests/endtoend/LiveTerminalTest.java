@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.upg.Executable;
 import dev.upg.Gate;
 import dev.upg.Golden;
 import dev.upg.Thorough;
@@ -55,7 +56,7 @@ class LiveTerminalTest {
     Files.writeString(folder.resolve("upg"),
         "#!/bin/sh\nexec '%s' -XX:TieredStopAtLevel=1 -cp '%s' dev.upg.cli.Main \"$@\"\n"
             .formatted(Path.of(System.getProperty("java.home"), "bin", "java"), System.getProperty("java.class.path")));
-    assertTrue(folder.resolve("upg").toFile().setExecutable(true));
+    Executable.make(folder.resolve("upg"));
   }
 
   @Gate

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.Sshd;
 import dev.upg.Thorough;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +23,6 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** The command against a real OpenSSH server: looks, changes and files. */
 @Thorough
@@ -90,7 +90,7 @@ class OpenSshTest {
         case $1 in *new/*lib) echo "mv: no space left on device" >&2; exit 1 ;; esac
         exec /bin/mv "$@"
         """);
-    Files.setPosixFilePermissions(mv, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Executable.make(mv);
     var archive = archive();
     try (var upg = run(archive, "--transport", transport)) {
       assertEquals(3, upg.end(), upg.seen());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.Thorough;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -105,7 +106,7 @@ final class PegasusAdviceTest extends PegasusAdvice {
     // A process that looks like the server, but never responds.
     var start = "echo >> attempts; cd bin; sh -c 'mkfifo ../hold; exec ../stuck/pegasus_server -app_list {role}' >/dev/null 2>&1 &";
     var stuck = Files.createDirectories(cluster.home(NODE).resolve("stuck")).resolve("pegasus_server");
-    Files.writeString(stuck, "#!/bin/sh\nread -r line <../hold\n").toFile().setExecutable(true);
+    Executable.make(Files.writeString(stuck, "#!/bin/sh\nread -r line <../hold\n"));
     var failed = fails(run("high-availability.upg", "--limit", NODE, "--set", "start_timeout=30s", "--set",
         "start_with=" + start), "its process is running but not responding");
     var again = fails(follow(failed, "Check its log, then run"), "its process is running but not responding");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.Gate;
 import dev.upg.Thorough;
 import dev.upg.cli.Session;
@@ -150,7 +151,7 @@ final class PegasusJobsTest extends PegasusAdvice {
     var binary = cluster.home(NODE).resolve("bin/pegasus_server");
     var text = Files.readString(binary).replace("version=2.4.0", "version=2.5.0");
     Files.delete(binary);
-    assertTrue(Files.writeString(binary, text).toFile().setExecutable(true));
+    Executable.make(Files.writeString(binary, text));
     var failed = fails(run("restart.upg"), "replica-2: runs 2.4.0, but would start as 2.5.0");
     succeeds(run(quoted(failed, "Finish with"), "--limit", NODE));
     assertUpgraded(NODE);

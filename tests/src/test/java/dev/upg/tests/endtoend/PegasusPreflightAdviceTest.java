@@ -3,6 +3,7 @@ package dev.upg.tests.endtoend;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.Thorough;
 import dev.upg.Waiting;
 import dev.upg.practice.PracticeShape;
@@ -236,7 +237,7 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
   }
 
   private static void script(Path file, String text) throws IOException {
-    assertTrue(Files.writeString(file, "#!/bin/sh\n" + text + "\n").toFile().setExecutable(true));
+    Executable.make(Files.writeString(file, "#!/bin/sh\n" + text + "\n"));
   }
 
   /** Those of shells that have ended. The one that a run keeps open exits shortly after it. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.cases.ListJournal;
 import dev.upg.Thorough;
 import dev.upg.practice.ClusterControl;
@@ -157,7 +158,7 @@ final class PegasusWatchTest {
   void aDeathDuringASlowStartLiftsTheLimit(int checks) throws IOException {
     try (var upgrade = new Upgrade()) {
       var stuck = Files.createDirectories(upgrade.home(NODE).resolve("stuck")).resolve("pegasus_server");
-      Files.writeString(stuck, "#!/bin/sh\nread -r line <../hold\n").toFile().setExecutable(true);
+      Executable.make(Files.writeString(stuck, "#!/bin/sh\nread -r line <../hold\n"));
       var restart = upgrade.leave("""
           let start = "mkfifo hold; cd bin; ../stuck/pegasus_server -app_list replica >/dev/null 2>&1 &"
           upgrade.restart_drained(cluster, replica[1], upgrade.to_restart(cluster, replica, start_with: start), 1h, 1h)

@@ -1,5 +1,6 @@
 package dev.upg.tests.endtoend;
 
+import dev.upg.Executable;
 import dev.upg.practice.PracticeCluster;
 import dev.upg.tests.library.LocalRepository;
 import dev.upg.tests.library.PreludeConnector;
@@ -9,7 +10,6 @@ import dev.upg.transport.host.HostAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -121,8 +121,7 @@ final class StandInMachine {
   }
 
   private void program(String name, String script) throws IOException {
-    Files.setPosixFilePermissions(
-        Files.writeString(root.resolve("bin").resolve(name), "#!/bin/sh\ncd '" + root + "' || exit\n" + script + "\n"),
-        PosixFilePermissions.fromString("rwx------"));
+    Executable.make(
+        Files.writeString(root.resolve("bin").resolve(name), "#!/bin/sh\ncd '" + root + "' || exit\n" + script + "\n"));
   }
 }

@@ -1,10 +1,10 @@
 package dev.upg.tests.endtoend;
 
+import dev.upg.Executable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** An `mvn` for copies of the tree: it takes what this build has compiled already. */
 public final class StandInMaven {
@@ -34,6 +34,6 @@ public final class StandInMaven {
 
   static void script(Path file, String text) throws IOException {
     Files.writeString(file, text);
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Executable.make(file);
   }
 }

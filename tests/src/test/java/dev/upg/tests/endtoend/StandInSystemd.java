@@ -1,5 +1,6 @@
 package dev.upg.tests.endtoend;
 
+import dev.upg.Executable;
 import dev.upg.practice.PracticeCluster;
 import dev.upg.tests.library.PreludeConnector;
 import dev.upg.transport.host.Connector;
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /** Simple units for the servers of a practice cluster. The states are those that systemd 252 reports. */
@@ -78,7 +78,6 @@ final class StandInSystemd {
   }
 
   private void program(String name, String script) throws IOException {
-    Files.setPosixFilePermissions(Files.writeString(folder.resolve(name), "#!/bin/sh\n" + script + "\n"),
-        PosixFilePermissions.fromString("rwx------"));
+    Executable.make(Files.writeString(folder.resolve(name), "#!/bin/sh\n" + script + "\n"));
   }
 }

@@ -3,6 +3,7 @@ package dev.upg.tests.fleet;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.upg.Executable;
 import dev.upg.Sshd;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ final class Site implements AutoCloseable {
 
   static void writeScript(Path file, String text) throws IOException {
     Files.createDirectories(file.getParent());
-    assertTrue(Files.writeString(file, "#!/bin/sh\n" + text).toFile().setExecutable(true));
+    Executable.make(Files.writeString(file, "#!/bin/sh\n" + text));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.upg.tests.harm;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
@@ -50,7 +51,7 @@ record LibraryScript(String file, String entry, String title) {
 
   static void program(Path file, String script) throws IOException {
     Files.createDirectories(file.getParent());
-    assertTrue(Files.writeString(file, "#!/bin/sh\n" + script + "\n").toFile().setExecutable(true));
+    Executable.make(Files.writeString(file, "#!/bin/sh\n" + script + "\n"));
   }
 
   static List<String> names(Path directory) throws IOException {

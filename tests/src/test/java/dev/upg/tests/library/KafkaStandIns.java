@@ -2,6 +2,7 @@ package dev.upg.tests.library;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.Golden;
 import dev.upg.run.builtin.Natives;
 import dev.upg.tests.check.Programs;
@@ -66,7 +67,7 @@ final class KafkaStandIns {
   }
 
   void script(String name, String text) throws IOException {
-    assertTrue(file(name, "#!/bin/sh\n" + text + "\n").toFile().setExecutable(true));
+    Executable.make(file(name, "#!/bin/sh\n" + text + "\n"));
   }
 
   void tool(String name, String text) throws IOException {

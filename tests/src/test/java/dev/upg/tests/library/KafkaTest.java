@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.Golden;
 import dev.upg.Thorough;
 import dev.upg.tests.check.Programs;
@@ -58,7 +59,7 @@ class KafkaTest {
 
   private void tool(String name, String script) throws IOException {
     var file = Files.createDirectories(home.resolve("bin")).resolve("kafka-" + name + ".sh");
-    assertTrue(Files.writeString(file, "#!/bin/sh\n" + script).toFile().setExecutable(true));
+    Executable.make(Files.writeString(file, "#!/bin/sh\n" + script));
   }
 
   private static String replay(String name) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.clusters.script.ScriptFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -139,7 +140,7 @@ class NextStartTest {
   }
 
   private void program(String name, String script) throws IOException {
-    write(name, "#!/bin/sh\n" + script + "\n").toFile().setExecutable(true);
+    Executable.make(write(name, "#!/bin/sh\n" + script + "\n"));
   }
 
   private Path write(String name, String text) throws IOException {

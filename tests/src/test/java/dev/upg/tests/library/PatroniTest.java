@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.upg.Executable;
 import dev.upg.Gate;
 import dev.upg.Golden;
 import dev.upg.Thorough;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -393,7 +393,7 @@ class PatroniTest {
       server.start();
       var home = folder.resolve(member);
       Files.writeString(Files.createDirectories(home.resolve("bin")).resolve("psql"), "#!/bin/sh\ncat response\n");
-      Files.setPosixFilePermissions(home.resolve("bin/psql"), PosixFilePermissions.fromString("rwx------"));
+      Executable.make(home.resolve("bin/psql"));
       Files.writeString(home.resolve("response"), edit.apply("sql-" + member, NO_SLOTS));
       var data = Files.createDirectories(home.resolve("data/conf.d")).getParent();
       for (var name : DATA) {

@@ -1,5 +1,6 @@
 package dev.upg.tests.library;
 
+import dev.upg.Executable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +25,7 @@ final class PowerLoss {
           if [ -f "$file" ]; then cp "$file" '%s'/"$(stat -c %%i "$file")" || exit 1; fi
         done
         """.formatted(disk));
-    if (!sync.toFile().setExecutable(true)) {
-      throw new IOException("can't make " + sync + " executable");
-    }
+    Executable.make(sync);
   }
 
   /** For the shell whose `sync` is to count. */

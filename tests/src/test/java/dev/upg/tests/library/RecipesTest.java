@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.upg.Executable;
 import dev.upg.Golden;
 import dev.upg.Thorough;
 import dev.upg.Waiting;
@@ -65,7 +66,7 @@ final class RecipesTest {
     store.start();
     port = reserve();
     for (var node : List.of("a", "b")) {
-      assertTrue(write(node + "/store", STORE).toFile().setExecutable(true));
+      Executable.make(write(node + "/store", STORE));
     }
     write("hosts.ini", """
         [store]

@@ -3,11 +3,11 @@ package dev.upg.tests.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.Gate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -47,7 +47,7 @@ class RunningFromTest {
   private long start(Path place, String program, String... words) throws IOException {
     Files.createDirectories(place);
     var file = Files.writeString(place.resolve(program), "#!/bin/sh\necho up\nread -r line\n");
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    Executable.make(file);
     var process = new ProcessBuilder(Stream.concat(Stream.of("./" + program), Stream.of(words)).toList())
         .directory(place.toFile()).start();
     started.add(process);

@@ -1,5 +1,6 @@
 package dev.upg.tests.library;
 
+import dev.upg.Executable;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.clock.Clock;
 import dev.upg.transport.host.ShellQuote;
@@ -8,7 +9,6 @@ import dev.upg.transport.ssh.SshOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 
 /**
@@ -23,7 +23,7 @@ record StandInPrograms(Path home, String playbook) {
 
   void program(String name, String script) throws IOException {
     file(name, "#!/bin/sh\ncd \"$(dirname \"$0\")\"\n" + script);
-    Files.setPosixFilePermissions(home.resolve(name), PosixFilePermissions.fromString("rwx------"));
+    Executable.make(home.resolve(name));
   }
 
   /** What the statements say, or else how they fail. */

@@ -3,6 +3,7 @@ package dev.upg.tests.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Executable;
 import dev.upg.cases.ListJournal;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.clock.Clock;
@@ -13,7 +14,6 @@ import dev.upg.transport.ssh.SshOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -137,8 +137,7 @@ class SystemdTest {
   }
 
   private void program(String name, String script) throws IOException {
-    Files.setPosixFilePermissions(Files.writeString(home.resolve(name), "#!/bin/sh\n" + script + "\n"),
-        PosixFilePermissions.fromString("rwx------"));
+    Executable.make(Files.writeString(home.resolve(name), "#!/bin/sh\n" + script + "\n"));
   }
 
   /** What the statements say, or else how they fail. */

@@ -2,13 +2,13 @@ package dev.upg.tests.openmldb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.Executable;
 import dev.upg.tests.library.OnThisMachine;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -54,14 +54,14 @@ class ComponentProcessesTest {
     var file = home.resolve(name);
     Files.createDirectories(file.getParent());
     Files.writeString(file, "#!/bin/sh\n" + script + "\n");
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    Executable.make(file);
   }
 
   /** Returns the process ID of the component, which uses a megabyte more memory than its shell. */
   private long start(String program, String command) throws IOException {
     program(program, "data=$(printf %01000000d 0)\necho up\nread -r line");
-    shell = new ProcessBuilder("sh", "-c", command + " ; :").directory(home.toFile()).start();
-    assertEquals('u', shell.getInputStream().read());
+    shell = new ProcessBuilder("sh", "-c", command + " ; :").directory(home.toFile()).redirectErrorStream(true).start();
+    assertEquals("up", shell.inputReader().readLine());
     return shell.children().findFirst().orElseThrow().pid();
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.upg.Executable;
 import dev.upg.Thorough;
 import dev.upg.language.library.Library;
 import dev.upg.lsp.Client;
@@ -183,7 +184,7 @@ class InstallTest {
     shell.output("find", ".", "-exec", "touch", "-c", "-d", "2001-01-01", "{}", "+");
     // Whether the build machine has a working shellcheck must not matter either.
     var tools = Files.createDirectory(folder.resolve("other tools"));
-    assertTrue(Files.writeString(tools.resolve("shellcheck"), "#!/bin/sh\nexit 3\n").toFile().setExecutable(true));
+    Executable.make(Files.writeString(tools.resolve("shellcheck"), "#!/bin/sh\nexit 3\n"));
     // The runtime is made once: making it takes longer than all the rest.
     build(copy, folder.resolve("again"), Map.of("UPG_RUNTIME", bundled.resolve("lib/upg/runtime").toString(), "PATH",
         tools + ":" + PATH));

@@ -2,6 +2,7 @@ package dev.upg.tests.pegasus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.Executable;
 import dev.upg.clusters.script.ScriptFiles;
 import dev.upg.tests.library.LocalRun;
 import java.io.IOException;
@@ -50,7 +51,7 @@ class ServerProcessTest {
     var bin = Files.createDirectories(folder.resolve("home/bin"));
     var program = Files.writeString(bin.resolve("pegasus_server"),
         "#!/bin/sh\necho $$ >pid.new && mv pid.new pid\nexec sleep 60\n");
-    program.toFile().setExecutable(true);
+    Executable.make(program);
     var command = said("say server.start_command(\"" + bin + "\", \"replica\")").getFirst();
     var shell = new ProcessBuilder("bash", "-c", command).redirectError(Redirect.DISCARD).start();
     try (var output = shell.inputReader()) {

@@ -44,10 +44,7 @@ final class ProgramFiles {
     for (var name : next.keySet()) {
       var file = home.resolve(name);
       if (newVersion || old.containsKey(file)) {
-        // A running shell keeps reading its script, so the file is replaced and not overwritten.
-        Files.createDirectories(file.getParent());
-        Files.deleteIfExists(file);
-        Files.write(file, newVersion ? next.get(name) : old.get(file)).toFile().setExecutable(true);
+        ScriptFiles.executable(file, newVersion ? next.get(name) : old.get(file));
       }
     }
   }

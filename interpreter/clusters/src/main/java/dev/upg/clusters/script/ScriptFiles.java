@@ -53,9 +53,18 @@ public final class ScriptFiles {
   }
 
   public static void executable(Path file, String text) throws IOException {
+    executable(file, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Writes a program, and its directories. An existing file is replaced, because a running shell keeps reading its script. */
+  public static void executable(Path file, byte[] content) throws IOException {
     Files.createDirectories(file.getParent());
-    Files.writeString(file, text);
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    var staged = Files.write(Path.of(file + ".staged"), content);
+    Files.setPosixFilePermissions(staged, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Files.deleteIfExists(file);
+    // If another thread forks while Java writes a file, executing it can fail with "Text file busy".
+    run("cp", "-p", staged.toString(), file.toString());
+    Files.delete(staged);
   }
 
   /** Writes a file of one line, and its directories. */
