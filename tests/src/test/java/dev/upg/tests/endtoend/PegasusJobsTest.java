@@ -176,10 +176,10 @@ final class PegasusJobsTest extends PegasusAdvice {
       cluster.prepare.*?\\n                  | must call `prepare` first
       step "migrate.*?(?=step "down)         | still has primaries
       step "downgrade.*?(?=step "close)      | still has secondaries
-      step "migrate.*?(?=\\n {10}})          | was not stopped: it has replicas
+      step "migrate.*?(?=\\n {12}})          | was not stopped: it has replicas
       cluster.stop.*?\\n                     | is running, so nothing was installed
       cluster.install.*?\\n                  | it runs 2.4.0, not 2.5.0
-      cluster.start.*?\\n                    | timed out
+      cluster.start.*?\\n                    | step: wait for all partitions
       """)
   void aStepThatIsLeftOutIsRefused(String step, String refusal) throws IOException {
     fails(runWithout(step), refusal);
@@ -188,7 +188,7 @@ final class PegasusJobsTest extends PegasusAdvice {
   }
 
   @ParameterizedTest
-  @CsvSource({"step \"close.*?\\n", "step \"wait for all.*?(?=cluster.verify)"})
+  @CsvSource({"step \"close.*?\\n", "step \"wait for all.*?\\n {10}}"})
   void theOtherStepsOnlySaveTime(String step) throws IOException {
     succeeds(runWithout(step));
     assertUpgraded("replica-3");
