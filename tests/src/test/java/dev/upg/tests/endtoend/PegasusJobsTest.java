@@ -179,7 +179,7 @@ final class PegasusJobsTest extends PegasusAdvice {
       step "migrate.*?(?=\\n {12}})          | was not stopped: it has replicas
       cluster.stop.*?\\n                     | is running, so nothing was installed
       cluster.install.*?\\n                  | it runs 2.4.0, not 2.5.0
-      cluster.start.*?\\n                    | step: wait for all partitions
+      cluster.start.*?\\n                    | replica-2 has exited
       """)
   void aStepThatIsLeftOutIsRefused(String step, String refusal) throws IOException {
     fails(runWithout(step), refusal);

@@ -94,6 +94,12 @@ class ServiceTest {
   }
 
   @Test
+  void aServerThatTheRunNeverStartedIsNotReportedAsStarted() throws IOException {
+    var failure = resume(new ListJournal(), "wait until server.alive() timeout 1d").getFirst();
+    assertTrue(failure.startsWith("kv on host-1 has exited"), failure);
+  }
+
+  @Test
   void stopsOnlyItsOwnProcess() throws Exception {
     var own = sleep(home.resolve("data"), "600");
     var otherArguments = sleep(home, "601");
