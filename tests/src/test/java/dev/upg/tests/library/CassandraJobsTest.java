@@ -45,7 +45,7 @@ class CassandraJobsTest {
       drain   | upgraded                    | 4.1.7 5.0.2       | 1
       stop    | stop it first               | 4.1.7             | 1
       install | but not version 5.0.2       | 4.1.7 4.1.7 4.1.7 | 2
-      start   | exited after it was started | 4.1.7             | 1
+      start   | has exited                  | 4.1.7             | 1
       ensure  | upgraded                    | 4.1.7 5.0.2       | 1
       verify  | upgraded                    | 4.1.7 5.0.2       | 1
       """)
