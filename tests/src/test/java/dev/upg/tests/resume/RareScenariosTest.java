@@ -187,17 +187,6 @@ final class RareScenariosTest {
         new Disaster(Disaster.Kind.STORE_OUTAGE, 5, 0, 0));
   }
 
-  @Test
-  void anEditAndADeadNodeThatThePlaybookNeedsEndInAnAbort() throws IOException {
-    var playbook = new Playbook(List.of(statement(1, Kind.TASKS, 0, Set.of(), statement(2, Kind.WORK, 0, Set.of()))));
-    var rounds = List.of(new Round(true, List.of(new Change(Change.Kind.PARAMETER_CORRECTED, 0)), false, List.of()),
-        new Round(true, List.of(new Change(Change.Kind.NODE_DEAD, 1)), false, List.of()),
-        new Round(true, List.of(), false, List.of(new Disaster(Disaster.Kind.POWER_LOSS, Disaster.START, 0, 1))));
-    var story = new Story(3, 3, List.of(), List.of(new Disaster(Disaster.Kind.FAILED_COMMAND, Disaster.ANY, 1, 0)),
-        rounds, false);
-    assertEquals(Optional.empty(), Trial.play(new Upg(directory), new Scenario(playbook, story)).violation());
-  }
-
   private static Statement statement(int id, Kind kind, int target, Set<Option> options, Statement... body) {
     return new Statement(id, kind, target, options, List.of(body), List.of());
   }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** Plays the operator of one scenario, and asks the oracle after each command. */
 final class Trial {
-  /** After the cause is fixed, the screen leads to an end in so many commands. Deciding about an edit takes one more. */
+  /** After the cause is fixed, the screen leads to an end in so many commands. */
   private static final int COMMANDS = 3;
   private static final String RUN = "20260101-000000-test";
   private static final Pattern RERUN = Pattern.compile("upg resume( --set-file FILE)? --rerun");
@@ -151,8 +151,7 @@ final class Trial {
 
   private void finish(Verb wanted, Exit last) {
     var exit = last;
-    var editedBefore = edited;
-    for (int typed = 0; typed < COMMANDS + (edited.equals(editedBefore) ? 0 : 1) && !exit.endsRun(); typed++) {
+    for (int typed = 0; typed < COMMANDS && !exit.endsRun(); typed++) {
       fix();
       if (exit.errors().contains(Printer.LEADER_LAST)) {
         cluster.moveLeaderOffSetting();
