@@ -50,11 +50,15 @@ record ReplacedMachines(RunServices run, Program program, Questions questions) {
     run.ledger().settle(entries);
   }
 
-  /** Empty if it can't be reached. {@link dev.upg.run.state.JobFolders#locate} then checks it before its next command. */
+  /**
+   * Empty if it can't be reached. {@link dev.upg.run.state.JobFolders#locate} then checks it before its next command.
+   * The result is recorded, so a resume that fails before that command already offers {@code --give-up}.
+   */
   private Optional<Machine> identify(Machine before, HostAddress address) {
     try {
       return Optional.of(run.ledger().jobs().identify(before.node(), address));
-    } catch (HostFailure unreachable) {
+    } catch (HostFailure failure) {
+      run.ledger().jobs().reached(address, !failure.isNoAnswer());
       return Optional.empty();
     } catch (InterruptedException e) {
       throw new Stopped();

@@ -187,6 +187,23 @@ final class RareScenariosTest {
         new Disaster(Disaster.Kind.STORE_OUTAGE, 5, 0, 0));
   }
 
+  @Test
+  void aResumeThatStopsAtAnEditAlsoNamesTheDeadNode() throws IOException {
+    var work = statement(2, Kind.WORK, 0, Set.of());
+    var corrected = new Round(true, List.of(new Change(Change.Kind.PARAMETER_CORRECTED, 1)), false, List.of());
+    var dead = new Round(true, List.of(new Change(Change.Kind.NODE_DEAD, 1)), false, List.of());
+    var killed = new Round(true, List.of(), false,
+        List.of(new Disaster(Disaster.Kind.POWER_LOSS, Disaster.START, 0, 1)));
+    var deadAndKilled = new Round(true, dead.changes(), false, killed.disasters());
+    var playbook = new Playbook(List.of(statement(1, Kind.TASKS, 0, Set.of(), work)));
+    var failure = List.of(new Disaster(Disaster.Kind.FAILED_COMMAND, Disaster.ANY, 1, 0));
+    for (var rounds : List.of(List.of(corrected, dead, killed), List.of(corrected, deadAndKilled),
+        List.of(dead, corrected, killed), List.of(corrected, killed, deadAndKilled))) {
+      var story = new Story(3, 3, List.of(), failure, rounds, false);
+      assertEquals(Optional.empty(), Trial.play(new Upg(directory), new Scenario(playbook, story)).violation());
+    }
+  }
+
   private static Statement statement(int id, Kind kind, int target, Set<Option> options, Statement... body) {
     return new Statement(id, kind, target, options, List.of(body), List.of());
   }
