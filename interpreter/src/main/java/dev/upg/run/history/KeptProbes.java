@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Decides which recorded probes a resume answers from the journal. A value is kept once a change has begun that can use it. A check is kept only
- * once a later change has completed.
+ * Decides which recorded probes a resume answers from the journal. A value is kept once a change has begun that can use it, or while a scope
+ * that can use it is in force. A check is kept only once a later change has completed.
  */
 final class KeptProbes {
   private final PlaceTree tree;
@@ -72,7 +72,12 @@ final class KeptProbes {
             && (change.isOpen() || !isProbedAgain(look, change)))
         .toList();
     users.forEach(change -> change.keepsValues |= change.isIncomplete());
-    return !users.isEmpty();
+    return !users.isEmpty() || isSavedByScope(probe, owner);
+  }
+
+  /** A scope keeps its arguments until it is restored, even if its {@code enter} has sent nothing. Its block must get the same values. */
+  private boolean isSavedByScope(PlaceState.Probe probe, Place owner) {
+    return tree.under(owner).stream().anyMatch(state -> state.scope != null && state.scope.index() > probe.index);
   }
 
   /** The item itself, or the branch around its loop if {@code return} ended that loop. A resume enters such an item again for its value. */

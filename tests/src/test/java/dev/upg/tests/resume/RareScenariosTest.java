@@ -169,6 +169,25 @@ final class RareScenariosTest {
   }
 
   @Test
+  void aBlockRunsOnTheNodeOfItsScopeAfterTheLeaderHasMoved() throws IOException {
+    var disasters = new ArrayList<>(List.of(new Disaster(Disaster.Kind.OUTAGE_BEFORE_EFFECT, Disaster.ANY, 0, 0)));
+    // One of these comes between the scope's entry in the journal and its first command.
+    for (int entries = 1; entries <= 11; entries++) {
+      disasters.add(new Disaster(Disaster.Kind.KILL_AFTER_ENTRY, Disaster.START, 0, entries));
+    }
+    // A scope with an odd id is entered for a list.
+    for (int id : List.of(2, 3)) {
+      for (var options : List.of(Set.<Option>of(), Set.of(Option.STAYS), Set.of(Option.HARMFUL))) {
+        var scope = statement(id, Kind.SCOPE, 1, options, statement(4, Kind.WORK, 1, Set.of()));
+        for (var disaster : disasters) {
+          play(statement(1, Kind.PICK, 0, Set.of(Option.LEADER), scope), disaster,
+              new Round(true, List.of(new Change(Change.Kind.LEADER_MOVED, 3)), false, List.of()));
+        }
+      }
+    }
+  }
+
+  @Test
   void aCommandInsertedDuringARollbackStartsOverWithTheRest() throws IOException {
     play(
         statement(1, Kind.NODES, 0, Set.of(), statement(2, Kind.WORK, -1, Set.of()),
