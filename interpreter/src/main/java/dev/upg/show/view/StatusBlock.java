@@ -138,10 +138,11 @@ public final class StatusBlock {
 
   /** Nothing is cut: it is what the reader came for. */
   static List<String> row(String title, String text, Style style, Screen screen) {
-    var wrap = new Wrap(TITLE, screen.lineWidth());
+    int indent = Math.max(TITLE, Cells.width(title) + 1);
+    var wrap = new Wrap(indent, screen.lineWidth());
     var lines = new ArrayList<String>();
     for (var row : wrap.rows(text, text.contains("`upg "))) {
-      lines.add(((lines.isEmpty() ? screen.paint(Style.DIM, Cells.pad(title, TITLE)) : wrap.lead(row))
+      lines.add(((lines.isEmpty() ? screen.paint(Style.DIM, Cells.pad(title, indent)) : wrap.lead(row))
           + screen.paint(style, row)).stripTrailing());
     }
     return lines;
