@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.upg</groupId>
   <artifactId>upg</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>upg</name>
   <description>A small, statically checked language for rolling upgrades of distributed databases.</description>

@@ -19,11 +19,11 @@ import java.util.zip.ZipInputStream;
 public final class PinnedLibrary {
   /**
    * For plans, and for runs of 0.1.0, which didn't store their library. Each is {@code git archive --format=zip COMMIT:stdlib/src/main/resources/upg}, of
-   * 8faaebac, cd53bd3c, c755b9d1 and 2e842e25.
+   * 466438cd, 8faaebac, cd53bd3c, c755b9d1 and 2e842e25.
    */
-  static final List<String> RELEASES = List.of("0.3.0", "0.2.0", "0.1.0-c755b9d1", "0.1.0");
+  static final List<String> RELEASES = List.of("0.4.0", "0.3.0", "0.2.0", "0.1.0-c755b9d1", "0.1.0");
   /** Each is {@code git archive --format=zip COMMIT:playbooks '*.upg'}. Before 0.2.0, no playbook was run by name. */
-  private static final List<String> PLAYBOOKS = List.of("0.3.0-playbooks", "0.2.0-playbooks");
+  private static final List<String> PLAYBOOKS = List.of("0.4.0-playbooks", "0.3.0-playbooks", "0.2.0-playbooks");
 
   private PinnedLibrary() {}
 

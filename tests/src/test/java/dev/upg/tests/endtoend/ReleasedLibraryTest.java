@@ -33,7 +33,7 @@ class ReleasedLibraryTest {
   @Gate
   @ParameterizedTest
   @ValueSource(strings = {"restart.upgplan", "restart-c755b9d1.upgplan", "restart-0.2.0.upgplan",
-      "restart-0.3.0.upgplan"})
+      "restart-0.3.0.upgplan", "restart-0.4.0.upgplan"})
   void aPlanRunsAndItsRunResumesWithTheStoredLibrary(String plan) throws Exception {
     copy(folder, "restart.upg", "hosts.ini", plan);
     Files.createFile(folder.resolve("up"));
