@@ -20,6 +20,7 @@ syntax match upgConstant /\v<%(true|false|none)\k@!/
 " These words can also be names, as in `timeout timeout`, so their neighbors decide.
 syntax match upgKeyword /\v<%([-+*/<=] | \> |<in )@3<!%(where|batch|parallel|every|timeout|as|env|stdin|accept|retry|from|%(order|group|apart|spread)\s+by|stop\s+after)\ze\s+%(%(and|or|in|not in|matches|then|else)>)@!%(\k|["([]|-\k)/ nextgroup=upgClauseValue skipwhite
 syntax match upgClauseValue /\v%(where|batch|every|timeout|as|env|stdin|accept|retry|from|failures)>/ contained
+syntax match upgKeyword /\v<%(%(\k|[])}"]) )@5<=%(<%(remote|probe|as|in|env|stdin) )@7<!secret\ze\s+%("|%(as|in|env|stdin|timeout|accept|retry|on)>)/
 syntax match upgKeyword /\v<on\s+%(resume|failure)%(\s+%(rerun|skip|ask))?>/
 syntax match upgKeyword /\v<%(<i[nf] )@3<!%(enter|leave|repeating|env)\ze%(\s*\{|\s+%(if|on|every|as)>)/
 syntax match upgKeyword /\v<nodes\ze\s+\d|<%(\d )@2<=times>|<%(<retry \S+ )@80<=times>/

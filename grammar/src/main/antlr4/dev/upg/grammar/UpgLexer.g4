@@ -81,6 +81,7 @@ SKIP_OVER: 'skip';
 ASK: 'ask';
 ACCEPT: 'accept';
 RETRY: 'retry';
+SECRET: 'secret';
 FROM: 'from';
 TYPE: 'type';
 DISCOVER: 'discover';

@@ -210,6 +210,7 @@ mapEntry
 remoteClause
   : kind=(AS | IN | ENV | STDIN | TIMEOUT | ACCEPT) value=postfix              # valueClause
   | RETRY count=postfix TIMES (EVERY interval=postfix)?                        # retryClause
+  | SECRET                                                                     # secretClause
   | onResume                                                                   # resumeClause
   ;
 
@@ -233,7 +234,7 @@ templatePart
 identifier
   : NAME | NATIVE | GROUP | NODE | NODES | ENTER | LEAVE | UNTIL | TIMES | EVERY | TIMEOUT | REPEATING | WHERE | ORDER | BY
   | BATCH | SPREAD | STOP | AFTER | FAILURES | FAILURE | AS | ENV | STDIN | ON | RESUME | RERUN | SKIP_OVER | ASK | ACCEPT
-  | FROM | TYPE | DISCOVER | PARALLEL | APART | UNLIMITED | IMPLEMENTS | REQUIRED | OPTIONAL | RETRY
+  | FROM | TYPE | DISCOVER | PARALLEL | APART | UNLIMITED | IMPLEMENTS | REQUIRED | OPTIONAL | RETRY | SECRET
   ;
 
 // After `.` and before `:` every word is a name.

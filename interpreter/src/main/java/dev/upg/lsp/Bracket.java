@@ -18,7 +18,8 @@ final class Bracket {
     FILE, BLOCK, SCOPE, INVENTORY, GROUP, BINDINGS, FIELDS, CALL, MAP, STRING, EXPRESSION
   }
 
-  static final List<String> COMMAND_CLAUSES = List.of("as", "in", "env", "stdin", "timeout", "accept", "retry");
+  static final List<String> COMMAND_CLAUSES = List.of("as", "in", "env", "stdin", "timeout", "accept", "retry",
+      "secret");
   private static final Set<String> WITH_BLOCK = Set.of("foreach", "ensure", "guard", "with", "step", "if");
   private static final Set<String> CONTINUES_LINE = Set.of("else", "then", "rescue", "always", "every", "timeout",
       "repeating", "where", "order", "spread", "batch", "parallel", "apart", "unlimited", "and", "or", ".", "?.", "??");

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Which module's functions are the methods of a built-in type; those of a record are in the file that declares it. */
 public final class BuiltInModules {
   /** The modules that are there without {@code use}; {@code core} is also called by bare name. */
-  public static final List<String> ALL = List.of("core", "text", "number", "time", "list", "map", "json");
+  public static final List<String> ALL = List.of("core", "text", "number", "time", "list", "map", "json", "secret");
 
   private BuiltInModules() {}
 
@@ -20,7 +20,8 @@ public final class BuiltInModules {
         case BOOL, VERSION -> Optional.of("core");
         case DURATION -> Optional.of("time");
         case JSON -> Optional.of("json");
-        case SECRET, STRING_OR_SECRET, COMMAND_RESULT, NOTHING, NONE, UNKNOWN, NEVER -> Optional.empty();
+        case SECRET -> Optional.of("secret");
+        case STRING_OR_SECRET, COMMAND_RESULT, NOTHING, NONE, UNKNOWN, NEVER -> Optional.empty();
       };
       case Type.Literals ignored -> Optional.of("text");
       case Type.ListOf ignored -> Optional.of("list");

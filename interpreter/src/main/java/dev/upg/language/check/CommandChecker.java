@@ -33,7 +33,7 @@ final class CommandChecker {
         .ifPresent(accept -> codes(accept, context.condition("the `accept` clause", accept.span())));
     command.retry().ifPresent(retry -> retry(retry, context));
     template(command, context);
-    return Simple.COMMAND_RESULT;
+    return command.isSecret() ? Simple.SECRET : Simple.COMMAND_RESULT;
   }
 
   /** Each command evaluates the values again, so they must be pure. */

@@ -81,7 +81,8 @@ public enum Code {
                                                                                                                                               "UPG7702"), UNUSED_NAME(
                                                                                                                                                   "UPG7703"), DEPRECATED(
                                                                                                                                                       "UPG7704"), VERSION_UNSUPPORTED(
-                                                                                                                                                          "UPG7705"),
+                                                                                                                                                          "UPG7705"), SECRET_RECORDED(
+                                                                                                                                                              "UPG7706"),
 
   // 9: runs
   COMMAND_FAILED("UPG9001"), COMMAND_TIMED_OUT("UPG9002"), WAIT_TIMED_OUT("UPG9003"), NOT_MET(

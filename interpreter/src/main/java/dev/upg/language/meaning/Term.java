@@ -65,6 +65,13 @@ public final class Term {
     return module;
   }
 
+  /** Equal for two terms that are the same part with the same arguments. */
+  public record Identity(Span span, Class<?> kind, Map<String, Term> arguments) {}
+
+  public Identity identity() {
+    return new Identity(node.span(), node.getClass(), arguments);
+  }
+
   public boolean hasArguments() {
     return !arguments.isEmpty();
   }

@@ -183,7 +183,7 @@ final class ExpressionBuilder extends Family {
     return new Expression.RemoteCommand(span(context), changes, build(context.target), clause(context, UpgParser.AS),
         clause(context, UpgParser.IN), clause(context, UpgParser.ENV), clause(context, UpgParser.STDIN),
         clause(context, UpgParser.TIMEOUT), clause(context, UpgParser.ACCEPT), retry, onResume.map(Family::onResume),
-        template(context.command), environments);
+        once(context, SecretClauseContext.class).isPresent(), template(context.command), environments);
   }
 
   private Optional<Expression> clause(RemotePrimaryContext command, int keyword) {

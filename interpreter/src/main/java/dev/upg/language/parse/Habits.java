@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** What people write who come from other languages, or slip on the keyboard: forms that the grammar refuses. */
 final class Habits {
   /** {@code from} goes on with a group only: elsewhere it is a word of other languages. */
-  private static final Set<Integer> NAMES = Set.of(UpgParser.NAME, UpgParser.FROM, UpgParser.RETRY);
+  private static final Set<Integer> NAMES = Set.of(UpgParser.NAME, UpgParser.FROM, UpgParser.RETRY, UpgParser.SECRET);
 
   /** Statements of one text. */
   private static final Set<Integer> TELLING = Set.of(UpgParser.SAY, UpgParser.FAIL, UpgParser.STEP, UpgParser.CONFIRM,

@@ -22,13 +22,13 @@ final class Newlines {
   private static final Set<Integer> GOING_ON = Set.of(GREATER, DOT, OPTIONAL_DOT, RPAREN, RBRACKET, RBRACE, LBRACE,
       STRING_START,
       RAW_START, QUESTION);
-  private static final Set<Integer> LOOSE_CLAUSES = Set.of(AS, ENV, STDIN, ACCEPT, PARALLEL, UNLIMITED);
+  private static final Set<Integer> LOOSE_CLAUSES = Set.of(AS, ENV, STDIN, ACCEPT, SECRET, PARALLEL, UNLIMITED);
   private static final Set<Integer> BEFORE_BY = Set.of(ORDER, SPREAD, APART);
   private static final Set<Integer> AFTER_GROUP_NAME = Set.of(LBRACE, COLON, FROM);
   private static final Set<Integer> NOT_AFTER_CLAUSE = Set.of(COLON, DOT, OPTIONAL_DOT, ASSIGN);
   /** What can follow the {@code env { … }} clause of a command. */
   private static final Set<Integer> REST_OF_COMMAND = Set.of(STRING_START, RAW_START, AS, IN, STDIN, TIMEOUT, ACCEPT,
-      RETRY, ON, DOT, LBRACKET);
+      RETRY, SECRET, ON, DOT, LBRACKET);
 
   private final List<Token> tokens;
   private final Following following;

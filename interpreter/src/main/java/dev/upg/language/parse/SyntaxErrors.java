@@ -128,7 +128,7 @@ record SyntaxErrors(Spans spans, Problems problems) {
   /** {@code remote node "cmd" timeout 5m}. */
   private static Optional<Diagnostic> lateClause(Mismatch wrong) {
     if (!wrong.is(UpgParser.AS, UpgParser.ENV, UpgParser.STDIN, UpgParser.TIMEOUT, UpgParser.ON, UpgParser.ACCEPT,
-        UpgParser.RETRY)
+        UpgParser.RETRY, UpgParser.SECRET)
         || !wrong.isBehindString() || !wrong.isIn(UpgParser.REMOTE, UpgParser.PROBE, UpgParser.LET)) {
       return Optional.empty();
     }

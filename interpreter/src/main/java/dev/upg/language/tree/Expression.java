@@ -120,7 +120,7 @@ public sealed interface Expression extends Node {
   record RemoteCommand(Span span, boolean changes, Expression node, Optional<Expression> user,
       Optional<Expression> directory, Optional<Expression> environment, Optional<Expression> stdin,
       Optional<Expression> timeout, Optional<Expression> accept, Optional<Retry> retry, Optional<OnResume> onResume,
-      Template command, List<MapLiteral> inherited) implements Expression {}
+      boolean isSecret, Template command, List<MapLiteral> inherited) implements Expression {}
 
   /** {@code retry N times [every D]}. */
   record Retry(Expression count, Optional<Expression> every) {}

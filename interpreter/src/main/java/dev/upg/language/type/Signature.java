@@ -13,9 +13,9 @@ public record Signature(String module, String name, Kind kind, List<Parameter> p
     parameters = List.copyOf(parameters);
   }
 
-  /** Whether a native function stands for a single {@code probe} command, whose result it returns. */
+  /** Whether a native function stands for a single {@code probe} command, or a single request for a secret, whose result it returns. */
   public boolean isOneProbe() {
-    return kind == Kind.PROBE && result == Type.Simple.COMMAND_RESULT;
+    return kind == Kind.PROBE && (result == Type.Simple.COMMAND_RESULT || result == Type.Simple.SECRET);
   }
 
   /** @param optional has a default */

@@ -91,6 +91,7 @@ public final class Rules {
       warning(Code.LATE_BACKUP, on -> on.file(Backups::lateForData).file(Backups::lateForFiles)),
 
       error(Code.SECRET_IN_CLEAR, HardCoded::secrets),
+      warning(Code.SECRET_RECORDED, on -> on.file(RecordedSecrets::file)),
       warning(Code.HOST_IN_PLAYBOOK, on -> on.each(TemplatePart.Text.class, HardCoded::host)),
       warning(Code.UNUSED_NAME, on -> on.file(UnusedName::file)),
       warning(Code.DEPRECATED, on -> on.each(Expression.Call.class, MarkedCalls::deprecated)),

@@ -33,6 +33,8 @@ final class HttpNatives {
     natives.put("http.reply", call -> lookOrNone(call, post(call)));
     natives.put("http.tell", call -> call.change(post(call)));
     natives.put("http.tell_once", call -> call.change(post(call)));
+    natives.put("http.ask_secret", call -> call.look(forSecret(call)));
+    natives.put("http.tell_secret", call -> call.change(forSecret(call)));
     natives.put("http.query", call -> lookOrNone(call, query(call)));
     natives.put("http.send", HttpNatives::change);
     natives.put("http.send_once", HttpNatives::change);
@@ -70,6 +72,16 @@ final class HttpNatives {
         reply -> json(call, site(call) + request.path, successful(call, request, reply).body()));
   }
 
+  private static NativeEffect forSecret(NativeCall call) throws NativeFailure {
+    var request = new Request(call.text(3), call.text(1), call.revealed(2), Optional.empty());
+    return effect(call, request, call.duration(4), reply -> {
+      if (reply.status() / 100 != 2) {
+        throw unsuccessful(call, request, reply, "the response is a secret, so it isn't shown");
+      }
+      return new Value.Secret(reply.body());
+    }).withSecretAnswer();
+  }
+
   private static NativeEffect query(NativeCall call) throws NativeFailure {
     var request = new Request(call.text(2), call.text(1), call.revealed(3), call.optional(4));
     return effect(call, request, call.duration(5), HttpNatives::response);
@@ -101,9 +113,11 @@ final class HttpNatives {
         Math.toIntExact(((Value.Int) call.field(0, "port")).value()));
   }
 
-  private static Value basic(NativeCall call) {
+  private static Value basic(NativeCall call) throws NativeFailure {
     var login = call.text(0) + ":" + call.revealed(1);
-    return new Value.Secret("Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
+    var header = "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
+    // Base64 mixes the password with its neighbors, so masking alone would leave traces that differ in a resume.
+    return call.hasObtained(1) ? call.obtained(header) : new Value.Secret(header);
   }
 
   private static NativeEffect effect(NativeCall call, Request request, Duration timeout, Reader reader)
@@ -143,9 +157,12 @@ final class HttpNatives {
     if (reply.status() / 100 == 2) {
       return reply;
     }
-    var message = site(call) + request.path + " returned HTTP status " + reply.status() + ": "
-        + shortened(call, reply.body());
-    throw reply.status() / 100 == 5
+    throw unsuccessful(call, request, reply, shortened(call, reply.body()));
+  }
+
+  private static NativeFailure unsuccessful(NativeCall call, Request request, HttpReply reply, String body) {
+    var message = site(call) + request.path + " returned HTTP status " + reply.status() + ": " + body;
+    return reply.status() / 100 == 5
         ? NativeFailure.endUnknown(message, "The request may have been partly applied: check before you continue.")
         : new NativeFailure(message);
   }

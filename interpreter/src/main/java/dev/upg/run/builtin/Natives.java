@@ -16,6 +16,7 @@ public final class Natives {
     TextNatives.addTo(all);
     ListNatives.addTo(all);
     JsonNatives.addTo(all);
+    SecretNatives.addTo(all);
     TableNatives.addTo(all);
     PackageNatives.addTo(all);
     FileNatives.addTo(all);

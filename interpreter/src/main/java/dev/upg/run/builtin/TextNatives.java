@@ -50,18 +50,22 @@ final class TextNatives {
   }
 
   private static List<String> findAll(NativeCall call) throws NativeFailure {
+    return findAll(call.text(0), call.text(1));
+  }
+
+  static List<String> findAll(String text, String regex) throws NativeFailure {
     try {
       var found = new ArrayList<String>();
-      Matcher matcher = Searched.matcher(Searched.pattern(call.text(1), Pattern.MULTILINE), call.text(0));
+      Matcher matcher = Searched.matcher(Searched.pattern(regex, Pattern.MULTILINE), text);
       while (matcher.find()) {
         var part = matcher.groupCount() > 0 ? matcher.group(1) : matcher.group();
         found.add(part == null ? "" : part);
       }
       return found;
     } catch (PatternSyntaxException e) {
-      throw new NativeFailure("`" + call.text(1) + "` is not a regular expression: " + e.getDescription());
+      throw new NativeFailure("`" + regex + "` is not a regular expression: " + e.getDescription());
     } catch (StackOverflowError | Searched.TooHard e) {
-      throw new NativeFailure("The regular expression `" + call.text(1) + "` is too complex for a string this long");
+      throw new NativeFailure("The regular expression `" + regex + "` is too complex for a string this long");
     }
   }
 

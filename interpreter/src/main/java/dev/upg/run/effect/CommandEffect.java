@@ -43,7 +43,9 @@ public final class CommandEffect extends Effect<Failure> {
   private final Withheld withheld;
 
   /** The part of a command that no event, plan or message has. */
-  private enum Withheld { NOTHING, STDIN, STDOUT }
+  private enum Withheld {
+    NOTHING, STDIN, STDOUT, SECRET_OUTPUT
+  }
 
   public CommandEffect(RemoteRequest request) {
     this(request, "", () -> true);
@@ -78,6 +80,16 @@ public final class CommandEffect extends Effect<Failure> {
     return new CommandEffect(request, "", () -> true, RetryPolicy.NONE, Withheld.STDOUT);
   }
 
+  /** Its value is its stdout, as a secret. Its stderr may repeat that, so neither is reported. */
+  public static CommandEffect withSecretOutput(RemoteRequest request, RetryPolicy retry) {
+    return new CommandEffect(request, "", () -> true, retry, Withheld.SECRET_OUTPUT);
+  }
+
+  @Override
+  public boolean isSecret() {
+    return withheld == Withheld.SECRET_OUTPUT;
+  }
+
   public RemoteRequest request() {
     return request;
   }
@@ -89,12 +101,15 @@ public final class CommandEffect extends Effect<Failure> {
 
   @Override
   Object question() {
-    return retry.retries() == 0 ? request : List.of(request, retry);
+    return retry.retries() == 0 && !isSecret() ? request : List.of(request, retry, withheld);
   }
 
   /** All that is known is that it ends with an accepted code. */
   @Override
   public Value unknown(String change) {
+    if (isSecret()) {
+      return SecretAnswers.unknown(change);
+    }
     var output = "(known after " + change + ")";
     var fields = fields(new Answer.OfCommand(request.accept().iterator().next(), output, output, false));
     fields.put(KNOWN_AFTER, Value.text(change));
@@ -112,6 +127,9 @@ public final class CommandEffect extends Effect<Failure> {
 
   @Override
   public Optional<Value> value(Answer answer, Span at) {
+    if (isSecret()) {
+      return SecretAnswers.value(answer);
+    }
     return answer.exitStatus().map(code -> new Value.Fields(RESULT, switch (Results.usable(answer)) {
       case Answer.OfCommand result -> fields(result);
       case Answer.OnlyCode result -> IncompleteOutput.fields(result, node().name());
@@ -148,7 +166,7 @@ public final class CommandEffect extends Effect<Failure> {
             .ifPresent(attempt -> attempt.failed(failure.getMessage() + ": exit status " + result.code()));
         throw failure;
       }
-      return Results.answer(result);
+      return isSecret() ? secret(result, dispatch) : Results.answer(result);
     } catch (HostFailure e) {
       jobs.reached(machine, !e.isNoAnswer());
       var failure = noExitCode(e, tail, dispatch);
@@ -161,6 +179,14 @@ public final class CommandEffect extends Effect<Failure> {
       });
       throw failure;
     }
+  }
+
+  private Answer secret(CommandResult result, Dispatch dispatch) {
+    if (result.truncated()) {
+      throw Failure.of(Code.BAD_VALUE, "The secret from `" + node().name() + "` is incomplete", dispatch.at(),
+          "the output is too large");
+    }
+    return SecretAnswers.of(result.stdout(), node().name(), dispatch);
   }
 
   private CommandResult execute(Dispatch dispatch, OutputTail tail) throws HostFailure, InterruptedException {
@@ -179,7 +205,7 @@ public final class CommandEffect extends Effect<Failure> {
     var listener = new OutputListener() {
       @Override
       public void line(Stream stream, String line) {
-        if (withheld != Withheld.STDOUT || stream != Stream.STDOUT) {
+        if (!isSecret() && (withheld != Withheld.STDOUT || stream != Stream.STDOUT)) {
           lines.line(stream, line);
         }
       }
@@ -260,6 +286,10 @@ public final class CommandEffect extends Effect<Failure> {
       told = told.with(new Note("step", dispatch.site().step().get()));
     }
     told = told.with(new Note("command", brief(text().strip(), dispatch.at())));
+    if (isSecret()) {
+      told = told
+          .with(new Note("output", "not shown, because the command is `secret`; run it manually to see its error"));
+    }
     return input().isPresent() ? told.with(new Note("stdin", input().get().strip())) : told;
   }
 

@@ -60,6 +60,9 @@ public abstract sealed class Effect<X extends Exception> permits CommandEffect, 
     return RetryPolicy.NONE;
   }
 
+  /** Whether its answer is a secret. See {@link SecretAnswers}. */
+  public abstract boolean isSecret();
+
   Class<X> failure() {
     return failure;
   }

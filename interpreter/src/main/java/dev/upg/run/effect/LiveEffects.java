@@ -12,6 +12,7 @@ import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -46,8 +47,15 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
       return effect.value(ask(effect, site, at), at).orElseThrow();
     }
     var key = run.ledger().key(position);
-    var known = run.ledger().results().probe(key, request, position.purpose())
-        .flatMap(answer -> effect.value(answer, at));
+    var recorded = run.ledger().results().probe(key, request, position.purpose());
+    if (effect.isSecret()) {
+      return SecretAnswers.renew(effect, recorded, run.reporter(), at, () -> {
+        var secret = ask(effect, site, at);
+        run.ledger().results().probed(key, request, position.purpose(), secret);
+        return effect.value(secret, at).orElseThrow();
+      });
+    }
+    var known = recorded.flatMap(answer -> effect.value(answer, at));
     if (known.isPresent()) {
       return known.get();
     }
@@ -86,9 +94,16 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     var key = run.ledger().key(site.position());
     var node = effect.node();
     var request = effect.request(run);
-    var known = new RecordedChange(run.ledger(), key, request, at).answer().flatMap(answer -> effect.value(answer, at));
+    var recorded = new RecordedChange(run.ledger(), key, request, at).answer();
+    var known = recorded.flatMap(answer -> effect.value(answer, at));
     if (known.isPresent()) {
       return known.get();
+    }
+    if (recorded.isPresent() && effect.isSecret()) {
+      if (!run.ledger().instructions().rerun()) {
+        throw SecretAnswers.lost(recorded.get(), node.name(), at);
+      }
+      run.ledger().repeat(key, Reason.OPERATOR_RERUNS);
     }
     requirePresent(node, at);
     site.admit(effect, at);
@@ -105,8 +120,10 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     var accept = effect.accept().stream().map(String::valueOf).toList();
     var meaning = site.meaning(at, effect::programs);
     var repeat = repeat(onResume, meaning, at);
+    // A job keeps its output in a file on the node, and a resume would report it.
+    boolean hasJob = isCommand && !effect.isSecret();
     Supplier<Attempt> begin = () -> new Attempt(run.ledger(), key, node.name(), run.hosts().address(node),
-        isCommand, repeat, check,
+        hasJob, repeat, check,
         job -> {
           if (meaning.kind() != ChangeMeaning.Kind.FINALIZES && site.finalizes()) {
             run.ledger().notes().once(new Moment.Finalizing(run.clock().now()), run.ledger());
@@ -246,6 +263,7 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
   private <X extends Exception> Answer send(Effect<X> effect, Optional<Attempt> attempt, Site site, Span at) throws X {
     long id = run.reporter().nextId();
     var node = effect.node().name();
+    run.reporter().obtained().beforeSending(effect.parts());
     run.reporter().report(now -> new RunEvent.CommandStarted(now, id, node, attempt.isPresent(), effect.text(),
         effect.input(), site.isDetail()));
     var start = run.clock().now();

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** What a native function sends to a node by other means than a command: HTTP, or a database's own protocol. */
@@ -19,6 +20,8 @@ public final class NativeEffect extends Effect<NativeFailure> {
   private final Work work;
   private final List<Value> arguments;
   private final List<String> unshown;
+  private final boolean isSecret;
+  private final BooleanSupplier isResultRead;
 
   /** Sends the request and reads the answer. */
   @FunctionalInterface
@@ -37,40 +40,58 @@ public final class NativeEffect extends Effect<NativeFailure> {
   }
 
   public NativeEffect(Value.NodeRef node, String text, Duration timeout, Work work) {
-    this(node, text, timeout, work, List.of(), List.of());
+    this(node, text, timeout, work, List.of(), List.of(), false, () -> true);
   }
 
   private NativeEffect(Value.NodeRef node, String text, Duration timeout, Work work, List<Value> arguments,
-      List<String> unshown) {
+      List<String> unshown, boolean isSecret, BooleanSupplier isResultRead) {
     super(NativeFailure.class, node, text, timeout, Optional.empty(), Set.of());
     this.arguments = arguments;
     this.unshown = unshown;
+    this.isSecret = isSecret;
+    this.isResultRead = isResultRead;
     this.work = work;
   }
 
   /** Two probes are equal only if these are: the text shows neither a login nor a header. */
   public NativeEffect madeOf(List<Value> given) {
-    return new NativeEffect(node(), text(), timeout(), work, given, unshown);
+    return new NativeEffect(node(), text(), timeout(), work, given, unshown, isSecret, isResultRead);
   }
 
   /** Adds what it sends besides its text. A recorded change is this one only if these are equal too. */
   public NativeEffect sending(List<String> parts) {
-    return new NativeEffect(node(), text(), timeout(), work, arguments, parts);
+    return new NativeEffect(node(), text(), timeout(), work, arguments, parts, isSecret, isResultRead);
+  }
+
+  /** For work that returns a secret, and quotes none of the response in a failure. */
+  public NativeEffect withSecretAnswer() {
+    return new NativeEffect(node(), text(), timeout(), work, arguments, unshown, true, isResultRead);
+  }
+
+  /** A resume can do without a result that the playbook doesn't read. */
+  public NativeEffect readIf(BooleanSupplier isRead) {
+    return new NativeEffect(node(), text(), timeout(), work, arguments, unshown, isSecret, isRead);
+  }
+
+  @Override
+  public boolean isSecret() {
+    return isSecret;
   }
 
   @Override
   public Value unknown(String change) {
-    return new Value.Json(Optional.empty(), "(known after " + change + ")");
+    return isSecret ? SecretAnswers.unknown(change) : new Value.Json(Optional.empty(), "(known after " + change + ")");
   }
 
   @Override
   Object question() {
-    return List.of(node(), text(), timeout(), arguments);
+    return List.of(node(), text(), timeout(), arguments, isSecret);
   }
 
   @Override
   Object subject() {
-    return List.of(node(), text(), arguments.stream().filter(argument -> !(argument instanceof Value.Time)).toList());
+    return List.of(node(), text(), arguments.stream().filter(argument -> !(argument instanceof Value.Time)).toList(),
+        isSecret);
   }
 
   @Override
@@ -81,7 +102,10 @@ public final class NativeEffect extends Effect<NativeFailure> {
   /** A change that was skipped left no value. */
   @Override
   public Optional<Value> value(Answer answer, Span at) {
-    if (answer instanceof Answer.Masked) {
+    if (isSecret) {
+      return SecretAnswers.value(answer);
+    }
+    if (answer instanceof Answer.Masked && isResultRead.getAsBoolean()) {
       throw IncompleteOutput.masked(at);
     }
     return Optional.of(answer instanceof Answer.OfValue(var value) ? value : new Value.Json(Optional.empty(), "$"));
@@ -112,6 +136,9 @@ public final class NativeEffect extends Effect<NativeFailure> {
     try {
       var value = work.run(network, limit);
       dispatch.exited().accept(0);
+      if (isSecret) {
+        return SecretAnswers.of(value.revealed().show(), node().name(), dispatch);
+      }
       dispatch.output(node().name(), OutputListener.Stream.STDOUT, value.show());
       return new Answer.OfValue(value);
     } catch (NativeFailure e) {

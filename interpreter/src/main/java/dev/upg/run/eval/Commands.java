@@ -35,8 +35,11 @@ final class Commands {
   }
 
   private static CommandEffect effect(Expression.RemoteCommand command, Frame frame) {
-    return new CommandEffect(request(command, frame), "", () -> !OutputUse.isUnread(command, frame.module().unit()),
-        command.retry().map(retry -> retry(retry, frame)).orElse(RetryPolicy.NONE));
+    var request = request(command, frame);
+    var policy = command.retry().map(retry -> retry(retry, frame)).orElse(RetryPolicy.NONE);
+    return command.isSecret()
+        ? CommandEffect.withSecretOutput(request, policy)
+        : new CommandEffect(request, "", () -> !OutputUse.isUnread(command, frame.module().unit()), policy);
   }
 
   private static RetryPolicy retry(Expression.Retry retry, Frame frame) {
@@ -85,7 +88,7 @@ final class Commands {
     return Interpolation.of(pieces, values);
   }
 
-  /** The secrets in them are known since the run began: what is put together around one may be seen. */
+  /** The secrets in them are already masked: what is put together around one may be seen. */
   private static Map<String, String> environment(Expression.RemoteCommand command, Frame frame) {
     var variables = new LinkedHashMap<String, String>();
     for (var expression : Stream.concat(command.inherited().stream(), command.environment().stream()).toList()) {

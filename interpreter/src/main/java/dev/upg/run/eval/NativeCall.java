@@ -9,6 +9,7 @@ import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.NativeEffect;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.effect.RemoteRequest;
+import dev.upg.run.event.ObtainedSecrets;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
@@ -64,6 +65,21 @@ public final class NativeCall {
     return arguments.stream().flatMap(Value::parts).anyMatch(Value.Secret.class::isInstance)
         ? new Value.Secret(text)
         : Value.text(text);
+  }
+
+  /** A new secret, which is masked from now on. */
+  public Value obtained(String text) throws NativeFailure {
+    if (!ObtainedSecrets.canMask(text)) {
+      throw new NativeFailure("This part of the secret has fewer than four characters, so it can't be masked",
+          "For a field that is no secret, use `.reveal(field)`.");
+    }
+    // Without a run, nothing is reported.
+    return frame == null ? new Value.Secret(text) : frame.reporter().obtained().add(text);
+  }
+
+  /** Whether an argument contains a secret that the run has obtained from a response. */
+  public boolean hasObtained(int index) {
+    return frame != null && frame.reporter().obtained().isIn(arguments.get(index));
   }
 
   public long integer(int index) {
@@ -242,14 +258,15 @@ public final class NativeCall {
     return frame.ledger().notes().isBeforeRetry(frame.reporter().hideSecrets(key));
   }
 
-  /** Reads from a node. The journal keeps the value of the whole function, not this answer. */
+  /** Reads from a node. The journal keeps the value of the whole function, not this answer, unless that is a secret. */
   public Value look(NativeEffect effect) throws NativeFailure {
-    return frame.context().effects().look(effect.madeOf(arguments), frame.unrecorded(), at);
+    return frame.context().effects().look(effect.madeOf(arguments), effect.isSecret() ? frame : frame.unrecorded(), at);
   }
 
   /** Changes a node; if that is interrupted, the function's {@code on resume} says what happens. */
   public Value change(NativeEffect effect) throws NativeFailure {
-    return frame.context().effects().change(effect, frame, at, onResume);
+    return frame.context().effects().change(effect.readIf(() -> !OutputUse.isDiscarded(at, frame.module().unit())),
+        frame, at, onResume);
   }
 
   /**

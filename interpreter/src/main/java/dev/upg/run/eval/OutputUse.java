@@ -1,5 +1,6 @@
 package dev.upg.run.eval;
 
+import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
@@ -26,6 +27,12 @@ final class OutputUse {
       }
     }
     return false;
+  }
+
+  /** Whether the call here is a statement of its own. */
+  static boolean isDiscarded(Span call, SourceUnit unit) {
+    return Children.any(unit,
+        node -> node instanceof Statement.Evaluate alone && alone.expression().span().equals(call));
   }
 
   private static boolean isCodeOf(Node node, Predicate<Expression> result) {

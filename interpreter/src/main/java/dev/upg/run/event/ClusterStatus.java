@@ -123,6 +123,7 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
     public static final Option RERUN = new Option("--rerun", "repeats the commands before the failure", false);
     public static final Option RERUN_SKIPPED = new Option("--rerun", "repeats the command despite `on resume skip`",
         true);
+    public static final Option RERUN_FOR_SECRET = new Option("--rerun", "repeats the change for a new secret", true);
     public static final Option RERUN_EDITED = new Option("--edited rerun",
         "runs the new command; `--edited skip` doesn't", true);
 

@@ -18,20 +18,27 @@ public final class Reporter {
   private final Secrets secrets;
   /** The same without sudo passwords. */
   private final Secrets inputs;
+  private final ObtainedSecrets obtained;
   private final AtomicLong ids;
   private final Predicate<RunEvent> isWanted;
 
   public Reporter(EventListener listener, Clock clock) {
-    this(new Delivery(listener), clock, new Secrets(), new Secrets(), new AtomicLong(), event -> true);
+    this.delivery = new Delivery(listener);
+    this.clock = clock;
+    this.secrets = new Secrets();
+    this.inputs = new Secrets();
+    this.obtained = new ObtainedSecrets(secrets);
+    this.ids = new AtomicLong();
+    this.isWanted = event -> true;
   }
 
-  private Reporter(Delivery delivery, Clock clock, Secrets secrets, Secrets inputs, AtomicLong ids,
-      Predicate<RunEvent> isWanted) {
+  private Reporter(Reporter shared, Delivery delivery, Predicate<RunEvent> isWanted) {
     this.delivery = delivery;
-    this.clock = clock;
-    this.secrets = secrets;
-    this.inputs = inputs;
-    this.ids = ids;
+    this.clock = shared.clock;
+    this.secrets = shared.secrets;
+    this.inputs = shared.inputs;
+    this.obtained = shared.obtained;
+    this.ids = shared.ids;
     this.isWanted = isWanted;
   }
 
@@ -48,12 +55,12 @@ public final class Reporter {
 
   /** The same secrets and ids, for another listener. */
   public Reporter to(EventListener listener) {
-    return new Reporter(new Delivery(listener), clock, secrets, inputs, ids, isWanted);
+    return new Reporter(this, new Delivery(listener), isWanted);
   }
 
   /** For threads that probe ahead: everything else is reported by the thread that uses their answers. */
   public Reporter commandsOnly() {
-    return new Reporter(delivery, clock, secrets, inputs, ids, Reporter::isOfCommand);
+    return new Reporter(this, delivery, Reporter::isOfCommand);
   }
 
   /** An id that joins the events of one command, wait or guard. */
@@ -99,11 +106,15 @@ public final class Reporter {
 
   /**
    * From now on this is hidden wherever it would be seen, also where a remote command echoes it. Told of all parameters and
-   * variables of nodes before the first statement: every secret comes from there.
+   * variables of nodes before the first statement.
    */
   public void keepSecrets(Value value) {
     secrets.keep(value);
     inputs.keep(value);
+  }
+
+  public ObtainedSecrets obtained() {
+    return obtained;
   }
 
   /** Masks a sudo password, which may become known at any time. */

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 /** The secrets a run knows, for hiding them in texts. Thread-safe. */
 final class Secrets {
   /** A shorter line, a brace say, is not a secret by itself. A whole secret that short is refused before a run. */
-  private static final int SHORTEST_LINE = 4;
+  static final int SHORTEST_LINE = 4;
   /** Fewer characters of Base64 would be found in texts that have nothing to do with it. */
   private static final int SHORTEST_BASE64 = 5;
 
@@ -24,6 +24,12 @@ final class Secrets {
 
   synchronized void keep(Value value) {
     collect(value);
+    occurrences = Optional.empty();
+  }
+
+  /** Without its single lines. */
+  synchronized void keepWhole(String secret) {
+    add(secret);
     occurrences = Optional.empty();
   }
 

@@ -21,6 +21,7 @@ import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Globals;
 import dev.upg.run.eval.ScopeCall;
+import dev.upg.run.eval.ScopeSecrets;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.history.OpenScope;
 import dev.upg.run.journal.Entry;
@@ -48,6 +49,7 @@ record ActiveScope(CheckedFunction function, String shown, String defaultCaption
         wanted.inside().then(wanted.step()));
     if (!scope.recall()) {
       scope.inside.run(scope.declaration().before());
+      new ScopeSecrets(scope.declaration(), scope.inside).requireSaved();
     }
     return scope;
   }
@@ -151,6 +153,7 @@ record ActiveScope(CheckedFunction function, String shown, String defaultCaption
     }
     values.putAll(new CurrentArgument(function, inside).toSave());
     values.values().removeIf(Value.Function.class::isInstance);
+    new ScopeSecrets(declaration(), inside).obtainedAgain().forEach(values::remove);
     return new Entry.ScopeEntered(now, place(), inside.node(), shown, before(),
         Optional.of(inside.ledger().results().storedOften(new Value.Fields(name(function), values))), caption(),
         ScopeCall.caption(declaration().leaveText(), inside), function.marks().has(Mark.Kind.HARMFUL));

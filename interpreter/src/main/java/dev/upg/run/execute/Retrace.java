@@ -15,6 +15,7 @@ import dev.upg.run.effect.Effect;
 import dev.upg.run.effect.Effects;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
+import dev.upg.run.effect.SecretAnswers;
 import dev.upg.run.effect.Site;
 import dev.upg.run.eval.ClosingChecks;
 import dev.upg.run.eval.Context;
@@ -26,6 +27,7 @@ import dev.upg.run.eval.NotKnown;
 import dev.upg.run.eval.ScopeCall;
 import dev.upg.run.eval.Tries;
 import dev.upg.run.history.History;
+import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Renumbering;
@@ -43,7 +45,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Goes through what earlier processes did, with recorded answers alone: it changes nothing, checks nothing and skips what it can't know.
+ * Goes through what earlier processes did, with recorded answers alone, except for secrets: it changes nothing, checks nothing and skips what it can't know.
  * That gives the requests of the completed changes as the sources have them now, the conditions of earlier checks, and the blocks that an abort has no record of.
  */
 final class Retrace implements Interpreter, Effects {
@@ -62,6 +64,7 @@ final class Retrace implements Interpreter, Effects {
   private final Map<Place, Supplier<LapsedChecks>> withs = new HashMap<>();
   private final Set<Place> followed = new HashSet<>();
 
+  private final Map<String, Optional<Value>> secrets = new HashMap<>();
   private Optional<StatusProbe> status = Optional.empty();
 
   /** The {@code always} of a {@code try} that was interrupted. */
@@ -300,9 +303,26 @@ final class Retrace implements Interpreter, Effects {
   @Override
   public <X extends Exception> Value look(Effect<X> effect, Site site, Span at) {
     var ledger = run.ledger();
+    var request = effect.request(run);
     return Optional.of(site.position()).filter(Position::recorded)
-        .flatMap(position -> ledger.results().probe(ledger.key(position), effect.request(run), position.purpose()))
-        .flatMap(answer -> effect.value(answer, at)).orElseThrow(() -> new NotKnown(""));
+        .flatMap(position -> ledger.results().probe(ledger.key(position), request, position.purpose()))
+        .flatMap(answer -> effect.isSecret()
+            ? secrets.computeIfAbsent(request.digest(), any -> renew(effect, answer, (Frame) site, at))
+            : effect.value(answer, at))
+        .orElseThrow(() -> new NotKnown(""));
+  }
+
+  /** Empty if it is unavailable, which has then been reported. */
+  private <X extends Exception> Optional<Value> renew(Effect<X> effect, Answer recorded, Frame frame, Span at) {
+    try {
+      return Optional.of(SecretAnswers.renew(effect, Optional.of(recorded), live.run().reporter(), at,
+          () -> live.effects().look(effect, frame.in(live).unrecorded(), at)));
+    } catch (Exception e) {
+      if (e instanceof RuntimeException other && !(e instanceof Failure)) {
+        throw other;
+      }
+      return Optional.empty();
+    }
   }
 
   @Override

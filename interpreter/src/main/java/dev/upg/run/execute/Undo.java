@@ -45,7 +45,7 @@ final class Undo {
     ledger.history().scopes().forEach(scope -> scopes.put(scope.place(), scope));
     scopes.keySet().retainAll(ledger.unreached());
     scopes.values().removeIf(entered -> ledger.instructions().keepsOpen()
-        && ActiveScope.recorded(entered, top).filter(scope -> scope.declaration().staysOnFailure()).isPresent());
+        && scope(entered).filter(scope -> scope.declaration().staysOnFailure()).isPresent());
     var pending = new ArrayList<>(List.copyOf(scopes.keySet()).reversed());
     if (withAlways) {
       pending.addAll(retrace().always().keySet());
@@ -85,7 +85,7 @@ final class Undo {
     for (var entered : all.reversed()) {
       var place = entered.place();
       if (harmful.stream().anyMatch(outer -> outer.equals(place) || isInside(place, outer))) {
-        ActiveScope.recorded(entered, top).filter(scope -> !scope.declaration().staysOnFailure())
+        scope(entered).filter(scope -> !scope.declaration().staysOnFailure())
             .ifPresent(this::leaveEarly);
       }
     }
@@ -120,12 +120,18 @@ final class Undo {
     return retrace;
   }
 
-  private Optional<Failure> leave(Entry.ScopeEntered entered) {
+  /** What its record lacks, such as a token, comes from retracing the run. */
+  private Optional<ActiveScope> scope(Entry.ScopeEntered entered) {
     var scope = ActiveScope.recorded(entered, top);
     if (scope.isEmpty()) {
       scope = retrace().scope(entered.place());
       scope.map(EnterValues::new).ifPresent(EnterValues::recall);
     }
+    return scope;
+  }
+
+  private Optional<Failure> leave(Entry.ScopeEntered entered) {
+    var scope = scope(entered);
     ledger.reach(entered.place());
     var failed = scope.flatMap(active -> active.leave());
     if (scope.isEmpty() || failed.flatMap(Failure::goneNode).isPresent()) {

@@ -1,5 +1,7 @@
 package dev.upg.run.journal;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -7,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +28,7 @@ public final class RunKey {
   public static final String ROUNDS = "hash-rounds";
   /** What OWASP recommends for PBKDF2 with SHA-512. */
   private static final int USUAL_ROUNDS = 210_000;
+  private static final String OBTAINED = "obtained";
   private static final int NONCE_BYTES = 12;
   private static final int TAG_BITS = 128;
   private static final int KEY_BYTES = 32;
@@ -62,13 +66,18 @@ public final class RunKey {
     }
   }
 
+  /** An answer, and the secrets in it that the run has obtained from responses. Another process must mask those too. */
+  public record Content(Answer answer, List<String> secrets) {}
+
   /** AES-GCM, in Base64. */
-  public String encrypt(Answer answer) {
+  public String encrypt(Content content) {
+    var json = (ObjectNode) ValueCodec.write(content.answer());
+    content.secrets().forEach(json.putArray(OBTAINED)::add);
     var nonce = new byte[NONCE_BYTES];
     RANDOM.nextBytes(nonce);
     try {
       var text = cipher(Cipher.ENCRYPT_MODE, nonce)
-          .doFinal(EntryCodec.MAPPER.writeValueAsBytes(ValueCodec.write(answer)));
+          .doFinal(EntryCodec.MAPPER.writeValueAsBytes(json));
       return Base64.getEncoder()
           .encodeToString(ByteBuffer.allocate(NONCE_BYTES + text.length).put(nonce).put(text).array());
     } catch (GeneralSecurityException | IOException e) {
@@ -77,12 +86,13 @@ public final class RunKey {
   }
 
   /** Empty if it was encrypted with other secrets. */
-  public Optional<Answer> decrypt(String encrypted) {
+  public Optional<Content> decrypt(String encrypted) {
     var bytes = Base64.getDecoder().decode(encrypted);
     try {
-      return Optional.of(ValueCodec.readAnswer(
-          EntryCodec.MAPPER
-              .readTree(cipher(Cipher.DECRYPT_MODE, bytes).doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES))));
+      var json = EntryCodec.MAPPER
+          .readTree(cipher(Cipher.DECRYPT_MODE, bytes).doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES));
+      return Optional.of(
+          new Content(ValueCodec.readAnswer(json), json.path(OBTAINED).valueStream().map(JsonNode::asText).toList()));
     } catch (GeneralSecurityException | IOException e) {
       return Optional.empty();
     }

@@ -12,6 +12,7 @@ import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Interpreter.Traced;
 import dev.upg.run.eval.NotKnown;
 import dev.upg.run.eval.ScopeCall;
+import dev.upg.run.eval.ScopeSecrets;
 import dev.upg.run.journal.Step;
 import dev.upg.run.plan.PlanItem.Block;
 import java.util.LinkedHashMap;
@@ -90,6 +91,7 @@ record PlannedScopes(Foresight foresight, Statement.With with, Frame frame) {
     return foresight.block(items -> new Block(Block.Kind.SCOPE, call.shown(), facts, items, since), () -> {
       try {
         inside.run(before);
+        new ScopeSecrets(scope, inside).requireSaved();
         scope.enterText().ifPresent(text -> facts.put(Block.TEXT, ScopeCall.caption(scope.enterText(), inside)));
         scope.leaveText().ifPresent(text -> facts.put(Block.RESTORES, ScopeCall.caption(scope.leaveText(), inside)));
         foresight.block(Block.Kind.ENTER, "", reentry(scope), Optional.empty(),

@@ -9,12 +9,16 @@ import dev.upg.language.tree.Statement;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** What a part of a program says, without its layout and comments: equal texts mean the same. */
 public final class Wording {
+  /** Their values when they are absent. Journals have fingerprints of commands from before these clauses. */
+  private static final Map<String, Object> LATER_CLAUSES = Map.of("retry", Optional.empty(), "isSecret", false);
+
   private final boolean withBlocks;
   private final StringBuilder text = new StringBuilder();
   private final List<Expression.Call> calls = new ArrayList<>();
@@ -74,8 +78,7 @@ public final class Wording {
         text.append(record.getClass().getSimpleName()).append('(');
         for (var component : record.getClass().getRecordComponents()) {
           var value = value(record, component);
-          // Journals have fingerprints of commands from before that clause.
-          if (!component.getName().equals("retry") || !value.equals(Optional.empty())) {
+          if (!value.equals(LATER_CLAUSES.get(component.getName()))) {
             read(value);
           }
         }

@@ -59,10 +59,11 @@ public final class Results {
     return key;
   }
 
-  /** Identifies a request by {@code parts}, which is all that it sends. */
+  /** Identifies a request by {@code parts}, which is all that it sends. A secret that the run has obtained may differ in a resume, so its value doesn't count. */
   public Request request(String node, String what, List<String> parts) {
-    var whole = joined(parts.stream());
-    var masked = joined(parts.stream().map(reporter::hideInputs));
+    var lasting = parts.stream().map(reporter.obtained()::hide).toList();
+    var whole = joined(lasting.stream());
+    var masked = joined(lasting.stream().map(reporter::hideInputs));
     var needed = key.filter(any -> !masked.equals(whole));
     // A probe can do without the key, but the changes that follow it are likely to hold its secret too.
     needed.ifPresent(RunKey::prepare);
@@ -192,7 +193,16 @@ public final class Results {
       return isLarge(whole) ? Answer.Compressed.of(whole) : whole;
     }
     // It isn't compressed, because its length would then say something about the secret.
-    return new Answer.Masked(isLarge(whole) ? unread(shown) : shown, key.map(secret -> secret.encrypt(whole)));
+    return new Answer.Masked(isLarge(whole) ? unread(shown) : shown, key.map(secret -> secret.encrypt(content(whole))));
+  }
+
+  private RunKey.Content content(Answer answer) {
+    var texts = switch (answer) {
+      case Answer.OfCommand command -> Stream.of(command.stdout(), command.stderr());
+      case Answer.OfValue(var value) -> value.revealed().parts().filter(Results::isText).map(Value::show);
+      default -> Stream.<String>empty();
+    };
+    return new RunKey.Content(answer, texts.flatMap(text -> reporter.obtained().in(text).stream()).distinct().toList());
   }
 
   public static Answer answer(CommandResult result) {
@@ -242,10 +252,16 @@ public final class Results {
   public Answer opened(Answer stored) {
     return switch (stored) {
       case Answer.Masked masked ->
-        masked.encrypted().flatMap(text -> key.flatMap(secret -> secret.decrypt(text))).orElse(stored);
+        masked.encrypted().flatMap(text -> key.flatMap(secret -> secret.decrypt(text))).map(this::revealed)
+            .orElse(stored);
       case Answer.Compressed large -> large.whole();
       default -> stored;
     };
+  }
+
+  private Answer revealed(RunKey.Content content) {
+    content.secrets().forEach(reporter.obtained()::add);
+    return content.answer();
   }
 
   /** The form of a value that is recorded for each node. A long list of nodes in it is recorded only once. */

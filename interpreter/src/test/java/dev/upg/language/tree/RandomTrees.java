@@ -250,7 +250,8 @@ public final class RandomTrees {
         maybe(() -> expression(depth)), maybe(() -> expression(depth)), maybe(() -> expression(depth)),
         maybe(() -> expression(depth)), maybe(() -> expression(depth)),
         maybe(() -> new Expression.Retry(new Expression.IntLiteral(NOWHERE, 3), maybe(() -> expression(depth)))),
-        changes ? maybe(() -> one(List.of(OnResume.values()))) : Optional.empty(), template(depth), List.of());
+        changes ? maybe(() -> one(List.of(OnResume.values()))) : Optional.empty(), random.nextBoolean(),
+        template(depth), List.of());
   }
 
   private Expression.Template constant() {

@@ -279,7 +279,8 @@ public final class SourcePrinter {
         + clause("stdin", command.stdin()) + clause("timeout", command.timeout()) + clause("accept", command.accept())
         + maybe(command.retry(),
             retry -> " retry " + at(Level.POSTFIX, retry.count()) + " times" + clause("every", retry.every()))
-        + maybe(command.onResume(), SourcePrinter::onResume) + " " + template(command.command());
+        + maybe(command.onResume(), SourcePrinter::onResume) + (command.isSecret() ? " secret " : " ")
+        + template(command.command());
   }
 
   private static String clause(String word, Optional<Expression> value) {

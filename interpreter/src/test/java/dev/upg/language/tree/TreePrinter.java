@@ -82,6 +82,8 @@ public final class TreePrinter {
         }
         case Boolean optional when node instanceof Expression.Member && !optional -> {
         }
+        case Boolean isSecret when component.getName().equals("isSecret") && !isSecret -> {
+        }
         case Object other -> result.add(other);
       }
     }

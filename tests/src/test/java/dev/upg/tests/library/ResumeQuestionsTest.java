@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /** The operator can't know whether a command of the library is safe to repeat, so a resume must not ask. */
 class ResumeQuestionsTest {
   /** These send what their caller has chosen, except for {@code recover}, which must not run twice. No step of the library calls them. */
-  private static final List<String> MAY_ASK = List.of("dolphindb.execute", "package.upload", "pegasus.balance",
+  private static final List<String> MAY_ASK = List.of("dolphindb.execute", "http.tell_secret", "package.upload",
+      "pegasus.balance",
       "pegasus.propose", "pegasus.queue", "pegasus.recover", "pegasus.tell", "pegasus.tell_servers");
 
   @Test
