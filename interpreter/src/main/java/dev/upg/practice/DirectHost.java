@@ -31,6 +31,7 @@ public final class DirectHost implements AutoCloseable {
   private final SshHost host;
   private final Map<String, String> variables;
   private final ModelLock lock;
+  private final Map<Integer, Integer> redirects = new ConcurrentHashMap<>();
   private Connection connection = new Connection();
   /** For the cluster's own scripts, which no disaster may cut off. */
   private final Connection console = new Connection();
@@ -48,6 +49,15 @@ public final class DirectHost implements AutoCloseable {
 
   public Path home() {
     return host.folder();
+  }
+
+  /** From now on a tunnel to {@code port} reaches the port {@code actual} of this machine. */
+  public void redirect(int port, int actual) {
+    redirects.put(port, actual);
+  }
+
+  public int actualPort(int port) {
+    return redirects.getOrDefault(port, port);
   }
 
   public boolean hasJobs() {

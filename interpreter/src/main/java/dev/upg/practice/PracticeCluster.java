@@ -42,7 +42,7 @@ public interface PracticeCluster extends AutoCloseable {
     return Optional.empty();
   }
 
-  /** What people should know at the end, a line each: faults that were asked for and didn't strike. */
+  /** What people should know at the end, a line each: requests that did harm, and faults that were asked for and didn't strike. */
   List<String> remarks();
 
   @Override

@@ -162,7 +162,7 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
       throw new HostFailure.Unreachable(name(), "nc " + host + " " + port,
           "Can't connect to " + host + ":" + port + ": injected failure", null);
     }
-    var way = new LocalHost().way(host, port);
+    var way = new LocalHost().way(host, target.map(direct -> direct.actualPort(port)).orElse(port));
     if (!process.register(way::close)) {
       way.close();
       throw killed();

@@ -19,7 +19,7 @@ import java.util.Set;
 /** Every function of module {@code dolphindb} that only talks to the server has a case. */
 class DolphindbCoverageTest {
   /** Several steps at once, or scripts of a host: the runs end to end are their tests. */
-  private static final Set<String> RUN_END_TO_END = Set.of("cluster", "_await_writes", "require_progress",
+  private static final Set<String> RUN_END_TO_END = Set.of("cluster", "_try_login", "_await_writes", "require_progress",
       "latest_writes", "require_no_lost_writes");
   /** The files that only talk to the server. The others work on hosts. */
   private static final List<String> CLIENT = List.of("dolphindb", "nodes", "chunks", "gate", "writes",

@@ -173,6 +173,11 @@ final class DolphindbUpgrade implements AutoCloseable {
     return cluster.remarks();
   }
 
+  /** For a test that causes harm on purpose. Any other harm fails {@link #close}. */
+  List<String> takeHarms() {
+    return cluster.takeHarms();
+  }
+
   DolphindbSnapshot now() {
     return cluster.snapshot();
   }

@@ -251,6 +251,7 @@ final class PegasusWatchTest {
       var run = upgrade.run(closes, Map.of());
       assertEquals("UPG9017", run.failure().code().id(), run::toString);
       assertTrue(run.failure().toString().contains("reject writes"), run.failure()::toString);
+      assertEquals(1, upgrade.takeHarms().size());
       assertEquals(HighAvailabilityTest.settings(upgrade.before()), HighAvailabilityTest.settings(upgrade.now()));
     }
   }

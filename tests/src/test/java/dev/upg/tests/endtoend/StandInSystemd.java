@@ -77,7 +77,8 @@ final class StandInSystemd {
     return Files.exists(folder.resolve("calls")) ? Files.readAllLines(folder.resolve("calls")) : List.of();
   }
 
-  private void program(String name, String script) throws IOException {
+  /** Adds a stand-in for another program. */
+  void program(String name, String script) throws IOException {
     Executable.make(Files.writeString(folder.resolve(name), "#!/bin/sh\n" + script + "\n"));
   }
 }

@@ -37,6 +37,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -350,6 +351,24 @@ final class Upgrade implements AutoCloseable {
   /** What the cluster says at the end. */
   List<String> remarks() {
     return cluster.remarks();
+  }
+
+  /** For a test that causes harm on purpose. Any other harm fails {@link #close}. */
+  List<String> takeHarms() {
+    return cluster.takeHarms();
+  }
+
+  /** Leaves only the names in the inventory, which the SSH configuration resolves, and gives each host a second address. */
+  void useHostNamesWithTwoAddresses() throws IOException {
+    Files.writeString(cluster.inventory(),
+        Files.readString(cluster.inventory()).replace("ansible_host=127.0.0.1 ", ""));
+    systemd().program("ip", """
+        echo '1: lo    inet 127.0.0.1/8 scope host lo'
+        echo '2: docker0    inet 172.17.0.1/16 scope global docker0'""");
+    for (var node : cluster.homes().keySet()) {
+      Files.writeString(home(node).resolve("bin/config.ini"), "\n[network]\nprimary_interface = lo\n",
+          StandardOpenOption.APPEND);
+    }
   }
 
   /** The measurement of that name, up to now. */

@@ -18,7 +18,9 @@ record ServedNode(DolphindbModel model, Member member, Functions functions, Cloc
   /** Logging in to an agent is documented only from 3.00.2, and only without high availability. The model never accepts it. */
   @Override
   public boolean knows(String user, String password) {
-    return member.role() != Mode.AGENT && user.equals(USER) && password.equals(PASSWORD);
+    synchronized (model) {
+      return member.role() != Mode.AGENT && user.equals(USER) && model.logsIn(password.equals(PASSWORD));
+    }
   }
 
   @Override

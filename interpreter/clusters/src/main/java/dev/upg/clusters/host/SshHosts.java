@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import org.apache.sshd.common.util.threads.ThreadUtils;
 import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.ServerBuilder;
 import org.apache.sshd.server.SshServer;
+import org.apache.sshd.server.channel.ChannelSessionFactory;
 import org.apache.sshd.server.forward.AcceptAllForwardingFilter;
 
 /** The SSH servers of a practice cluster: one a host, on loopback, each with its own host key, all with one client key. */
@@ -48,6 +50,7 @@ public final class SshHosts implements AutoCloseable {
   private final List<DirectHost> direct = new ArrayList<>();
   private final CloseableExecutorService threads = ThreadUtils.newCachedThreadPool("practice-command");
   private final Map<String, CompletableFuture<Void>> hanging = new ConcurrentHashMap<>();
+  private final Map<Integer, Integer> redirects = new ConcurrentHashMap<>();
   private final Path config;
 
   /** A host to start: its loopback address, and extra variables for its commands. */
@@ -117,6 +120,7 @@ public final class SshHosts implements AutoCloseable {
     server.setKeyPairProvider(KeyPairProvider.wrap(key));
     server.setPublickeyAuthenticator((user, offered, session) -> KeyUtils.compareKeys(offered, client.getPublic()));
     server.setForwardingFilter(AcceptAllForwardingFilter.INSTANCE);
+    server.setChannelFactories(List.of(ChannelSessionFactory.INSTANCE, new RedirectingTunnels(redirects)));
     server.setPasswordAuthenticator(null);
     server.setKeyboardInteractiveAuthenticator(null);
     CoreModuleProperties.TCP_NODELAY.set(server, true);
@@ -142,6 +146,19 @@ public final class SshHosts implements AutoCloseable {
       return server;
     });
     return host;
+  }
+
+  /**
+   * From now on the hosts' tunnels and {@code curl} reach {@code actual} when they ask for {@code port} of loopback. That lets clusters on one machine
+   * have the same ports.
+   */
+  public void redirect(int port, int actual) throws IOException {
+    redirects.put(port, actual);
+    direct.forEach(host -> host.redirect(port, actual));
+    for (var host : hosts) {
+      Files.writeString(host.folder().resolve(".curlrc"), "connect-to = \":" + port + "::" + actual + "\"\n",
+          StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
   }
 
   /** Makes a host stop responding at its next command or tunnel, without closing a connection. Returns what ends that. */

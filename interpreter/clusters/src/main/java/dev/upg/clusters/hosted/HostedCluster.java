@@ -21,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A practice cluster on SSH hosts of this machine. Should this process die without closing it, a small process of its own ends the
@@ -160,8 +161,13 @@ public abstract class HostedCluster implements PracticeCluster {
   @Override
   public List<String> remarks() {
     synchronized (processes.model()) {
-      return active.idle();
+      return Stream.concat(processes.model().harms().stream(), active.idle().stream()).toList();
     }
+  }
+
+  /** Returns what requests have done to the servers or their data. A test that causes harm on purpose calls this before {@link #close}. */
+  public final List<String> takeHarms() {
+    return processes.read(processes.model()::takeHarms);
   }
 
   @Override
@@ -184,8 +190,11 @@ public abstract class HostedCluster implements PracticeCluster {
     return hosts.homes();
   }
 
+  /** With assertions enabled, as in every test, fails if a request has done harm that {@link #takeHarms} hasn't returned. */
   @Override
   public final void close() {
     parts.close();
+    assert processes == null || processes.model().harms().isEmpty()
+        : "a request has harmed the cluster: " + processes.model().harms();
   }
 }

@@ -2,6 +2,7 @@ package dev.upg.clusters.model;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,6 +13,7 @@ public abstract class Model<R extends ServerRole, S extends ServerProcess<R, ?>>
 
   private final List<S> servers;
   private final Set<R> counted;
+  private final List<String> harms = new ArrayList<>();
   private Instant now;
   private int mostDown;
 
@@ -48,6 +50,22 @@ public abstract class Model<R extends ServerRole, S extends ServerProcess<R, ?>>
   /** The largest number of servers that were down at the same time. */
   public final int mostDown() {
     return mostDown;
+  }
+
+  /** Records that a request has hurt a server or its data. The cluster may recover, or be repaired, before anybody checks it. */
+  public final void harmed(String description) {
+    harms.add(description);
+  }
+
+  public final List<String> harms() {
+    return List.copyOf(harms);
+  }
+
+  /** Returns the {@link #harms}, and forgets them. */
+  public final List<String> takeHarms() {
+    var taken = harms();
+    harms.clear();
+    return taken;
   }
 
   public final Instant now() {

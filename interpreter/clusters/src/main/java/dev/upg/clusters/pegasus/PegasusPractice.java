@@ -50,6 +50,9 @@ public final class PegasusPractice extends HostedCluster {
         identify(node.name(), node.name() + " " + node.role().word());
         launch(node.name());
       }
+      for (var meta : model.cluster().metas()) {
+        hosts.redirect(meta.address().port(), keep(new TcpPort(0, new MetaPort(model, meta, processes))).number());
+      }
       tools = Installation.tools(hosts.hosts().getFirst().folder());
       installation.write(tools, layout.tools());
       offer(installation.pack(packages(), layout.to()));

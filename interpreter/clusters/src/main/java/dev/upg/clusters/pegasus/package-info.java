@@ -24,6 +24,8 @@
  * counters that are up to 10 s old. A removed replica counts as closing for 10 minutes.
  * <li>That data of 1.x is refused by 2.1 and later, and that a replica server exits at start if {@code data_dirs} has no tag.
  * <li>The 5 s that {@code remote_command} waits for a server whose host is down. Requests to the leader never try such a meta server first.
+ * <li>The meta servers' HTTP, through a tunnel or {@code curl}: see {@link dev.upg.clusters.pegasus.shell.MetaPages}. A standby dies of {@code /meta/cluster}.
+ * That counts as harm, which fails a test. So do {@code replica.deny-client true}, and {@code kill_partition} for a replica in use.
  * <li>The temporary file of {@code run.sh shell}, and that tools with a {@code bin/pegasus_shell} fail as those of 2.5.0 do.
  * <li>How long each partition had no primary that serves, or fewer than two live replicas: added up at each step of the
  * model, 100 ms of its time, so nothing falls between two looks. The end of a process is noticed within 15 ms of the
@@ -37,7 +39,7 @@
  * <li>Data: there are no reads, writes, latencies or disks, and learning takes about a second whatever the real size.
  * <li>Host names: all servers are configured by IP address, on master, too, as one that was upgraded from 2.5 is, and it shows
  * that address. What {@code server_stat} of master tells of earlier servers isn't known, nor the colours of its errors.
- * <li>HTTP, releases between those that can be asked for, other admin tools, tables that are created or dropped, backup,
+ * <li>The replica servers' HTTP, releases between those that can be asked for, other admin tools, tables that are created or dropped, backup,
  * bulk load, duplication, {@code nodes -u} and {@code -q}, counters other than those of replicas. ZooKeeper is a port.
  * <li>{@code run.sh start} and {@code run.sh stop} aren't Pegasus' own: they stand for the scripts of a site.
  * </ul>

@@ -31,6 +31,10 @@ public final class TcpPort implements AutoCloseable {
     return new TcpPort(0, connection -> {});
   }
 
+  public int number() {
+    return socket.getLocalPort();
+  }
+
   /** The address as {@code HOST:PORT}. */
   public String address() {
     return "127.0.0.1:" + socket.getLocalPort();

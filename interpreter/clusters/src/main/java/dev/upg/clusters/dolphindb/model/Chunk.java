@@ -2,6 +2,7 @@ package dev.upg.clusters.dolphindb.model;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,15 @@ public final class Chunk {
 
   void caughtUp(String node) {
     replicas.put(node, version);
+  }
+
+  /** Overwrites the other replicas with this node's. Returns how many transactions only they had. */
+  int overwriteWith(String node) {
+    int lost = Collections.max(replicas.values()) - replicas.get(node);
+    rows.subList(Math.max(0, rows.size() - lost), rows.size()).clear();
+    version = replicas.get(node);
+    replicas.replaceAll((other, old) -> version);
+    return lost;
   }
 
   /** Sets the controller's version only. */

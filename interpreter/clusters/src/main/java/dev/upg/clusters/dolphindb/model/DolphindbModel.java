@@ -15,10 +15,14 @@ import java.util.Set;
 public final class DolphindbModel extends Model<Mode, Member> {
   private static final Duration HEARTBEAT = Duration.ofSeconds(8);
 
+  /** As with {@code enhancedSecurityVerification=true}. */
+  private static final int FAILED_LOGINS_TO_LOCK = 5;
+
   private final Storage storage;
   private final Raft raft;
   private final Map<String, Duration> delays = new HashMap<>();
   private final Map<String, Instant> lost = new HashMap<>();
+  private int failedLogins;
 
   /** @param leader alias of the controller that leads at first; none where there is no controller */
   public DolphindbModel(List<Member> members, Optional<String> leader, Storage storage, Instant now) {
@@ -98,6 +102,22 @@ public final class DolphindbModel extends Model<Mode, Member> {
   /** From its next start on it is ready so much later. */
   public void delay(String alias, Duration longer) {
     delays.put(alias, longer);
+  }
+
+  /** Returns whether the administrator gets in. A successful login doesn't reset the failures, which is a strict guess. */
+  public boolean logsIn(boolean hasRightPassword) {
+    if (!hasRightPassword && ++failedLogins == FAILED_LOGINS_TO_LOCK) {
+      harmed(FAILED_LOGINS_TO_LOCK + " failed logins have locked the administrator's account");
+    }
+    return hasRightPassword && failedLogins < FAILED_LOGINS_TO_LOCK;
+  }
+
+  /** {@code forceCorrectVersionByReplica}. */
+  public void forceVersion(Chunk chunk, String alias) {
+    int transactions = chunk.overwriteWith(alias);
+    if (transactions > 0) {
+      harmed("forceCorrectVersionByReplica has discarded " + transactions + " transactions of " + chunk.file());
+    }
   }
 
   public void leaderLosesItsLead() {

@@ -94,7 +94,7 @@ public record Functions(DolphindbModel model, Site site, Consumer<Member> start,
       case "triggerNodeReport" -> model.storage().reported(dataNode(arguments).name());
       case "forceCorrectVersionByReplica" ->
         model.storage().chunks().stream().filter(chunk -> chunk.id().equals(arguments.getFirst()))
-            .forEach(chunk -> chunk.setVersion(chunk.replicas().get(arguments.getLast().toString())));
+            .forEach(chunk -> model.forceVersion(chunk, arguments.getLast().toString()));
       case "suspendRecovery", "resumeRecovery" -> controller(on).suspendRecovery(name.equals("suspendRecovery"));
       case "setDatanodeRestartInterval" ->
         controller(on).restartInterval(Integer.parseInt(arguments.getFirst().toString()));

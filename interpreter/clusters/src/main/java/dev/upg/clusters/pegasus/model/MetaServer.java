@@ -29,6 +29,10 @@ public final class MetaServer extends ServerState {
     MIN_LIVE.matcher(file).results().forEach(found -> minLiveNodes = Integer.parseInt(found.group(1)));
   }
 
+  public int minLiveNodes() {
+    return minLiveNodes;
+  }
+
   boolean freezes(long alive, long total) {
     return alive < minLiveNodes || alive * 100 < total * livePercentage;
   }

@@ -196,6 +196,10 @@ public final class PegasusModel extends Model<Role, ServerState> {
   public String killPartitions(ReplicaServer server, OptionalInt table, OptionalInt index) {
     var addressed = server.open().stream().filter(id -> table.isEmpty() || id.table() == table.getAsInt())
         .filter(id -> index.isEmpty() || id.index() == index.getAsInt()).toList();
+    var inUse = partitionsOf(server).map(Partition::id).filter(addressed::contains).count();
+    if (inUse > 0) {
+      harmed("kill_partition has closed " + inUse + " replicas in use on " + server.name());
+    }
     for (var id : addressed) {
       server.close(id, now());
       cluster.partition(id).filter(partition -> partition.isPrimary(server.address()))

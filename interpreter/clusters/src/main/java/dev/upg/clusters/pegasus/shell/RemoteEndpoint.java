@@ -90,6 +90,11 @@ record RemoteEndpoint(PegasusModel model) {
   }
 
   private Optional<String> ofReplica(ReplicaServer server, String command, List<String> arguments) {
+    if (command.equals("replica.deny-client") && arguments.equals(List.of("true"))) {
+      // The model has no clients that could notice.
+      model.harmed("deny-client has made " + server.name() + " deny all reads and writes");
+      return Optional.of(new Setting(command, arguments, server.version()).flag(false, value -> {}));
+    }
     if (!command.equals("replica.kill_partition")) {
       return new ReplicaQueries(model, server).reply(command, arguments);
     }

@@ -54,6 +54,18 @@ class DolphindbModelTest {
     }
   }
 
+  @Test
+  void forcingAReplicaThatIsBehindDiscardsRows() {
+    assertTrue(write());
+    var chunk = model.storage().chunks().stream().filter(one -> !one.rows().isEmpty()).findFirst().orElseThrow();
+    var behind = chunk.replicas().keySet().iterator().next();
+    chunk.replicas().put(behind, chunk.version() - 1);
+    model.forceVersion(chunk, behind);
+    assertEquals(List.of(), model.storage().rows());
+    assertEquals(List.of("forceCorrectVersionByReplica has discarded 1 transactions of " + chunk.file()),
+        model.harms());
+  }
+
   private void stop(String alias) {
     model.stopping(alias);
     after(6);
