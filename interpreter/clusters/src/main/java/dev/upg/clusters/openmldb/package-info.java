@@ -26,6 +26,9 @@
  * long a partition had none that serves, and how many acknowledged rows are gone. A leader change loses a write
  * unless {@code SetMode} has fenced the tablet, and with a named candidate it leaves that write on the other follower. That the nameserver resets
  * the mode, and the answer of {@code GetBulkLoadInfo}, are from the source.
+ * <li>Terms. A follower rejects a leader with a lower one, and the nameserver and {@code SHOW TABLE STATUS} don't notice. A leader that is loaded without
+ * a term has the one of its last load, and a leader change that fails in {@code kSelectLeader} raises one follower's.
+ * <li>{@code SELECT COUNT(*)} kills the table's leaders. That is reported for big tables; the model does it for all.
  * <li>A row with two indexes, which a fence leaves half stored. A tablet's {@code TruncateTable}, which ignores the fence; only its own status shows that.
  * </ul>
  *

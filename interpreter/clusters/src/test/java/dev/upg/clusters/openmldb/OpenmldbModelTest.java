@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /** How the model's cluster behaves when its processes come and go. */
@@ -87,7 +88,7 @@ class OpenmldbModelTest {
     assertEquals(List.of(), types());
     assertTrue(model.tablet(B).orElseThrow().copies().isEmpty());
     assertFalse(model.health().isWhole());
-    model.loadTable(B, TRANS_1, true);
+    model.loadTable(B, TRANS_1, true, OptionalLong.empty());
     assertFalse(model.tablet(B).orElseThrow().copies().get(TRANS_1).isLoaded(model.now()));
     cluster.pass(2);
     assertTrue(model.tablet(B).orElseThrow().copies().get(TRANS_1).isLoaded(model.now()));

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -131,7 +132,7 @@ final class OpsExecutor {
   void load(String endpoint, int tid, int pid) throws OpsFailure {
     synchronized (model) {
       try {
-        model.loadTable(endpoint, new PartitionId(tid, pid), true);
+        model.loadTable(endpoint, new PartitionId(tid, pid), true, OptionalLong.empty());
       } catch (Refused e) {
         throw new OpsFailure("load table failed: " + e.getMessage());
       }

@@ -122,6 +122,10 @@ public record SqlViews(OpenmldbModel model, ZoneId zone) {
       return Optional
           .of(tableStatus(quoted.find() ? Optional.of(quoted.group(1)) : Optional.empty(), database, build));
     }
+    var counted = Pattern.compile("select count\\(.*\\) from (?:\\w+\\.)?(\\w+)").matcher(words);
+    if (counted.matches()) {
+      model.countRows(counted.group(1));
+    }
     return switch (words) {
       case "show components" -> Optional.of(components());
       case "show databases" -> Optional.of(databases());

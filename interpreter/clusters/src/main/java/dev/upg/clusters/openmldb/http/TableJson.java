@@ -41,10 +41,7 @@ final class TableJson {
           .put("diskused", partition.diskUsed());
     }
     var terms = one.putArray("term_offset");
-    for (long start : partition.termStarts()) {
-      int term = 1 + 2 * terms.size();
-      terms.addObject().put("term", term).put("offset", start);
-    }
+    partition.terms().forEach(term -> terms.addObject().put("term", term.number()).put("offset", term.start()));
     long offset = partition.leader().map(leader -> leader.offset()).orElse(0L);
     return one.put("record_cnt", table.rows(offset)).put("record_byte_size", table.memory(offset))
         .put("diskused", partition.diskUsed());

@@ -8,6 +8,7 @@ import dev.upg.clusters.openmldb.model.Copy;
 import dev.upg.clusters.openmldb.model.PartitionId;
 import dev.upg.clusters.openmldb.model.Refused;
 import dev.upg.clusters.openmldb.model.Tablet;
+import java.util.OptionalLong;
 
 /** Calls of a tablet. */
 final class TabletPages extends Pages {
@@ -29,24 +30,51 @@ final class TabletPages extends Pages {
       case "GetBulkLoadInfo" -> throw tablet.refusesWrites() ? new Refused(453, "is follower cluster") : noTable();
       // Only to follower.
       case "ChangeRole" -> {
-        tablet.copy(new PartitionId(body.path("tid").asInt(), body.path("pid").asInt()))
-            .orElseThrow(TabletPages::noTable).lead(false);
+        tablet.copy(idIn(body)).orElseThrow(TabletPages::noTable).lead(false);
         yield Reply.ok();
       }
       // It doesn't check the mode.
       case "TruncateTable" -> {
-        tablet.copy(new PartitionId(body.path("tid").asInt(), body.path("pid").asInt()))
-            .orElseThrow(TabletPages::noTable).truncate();
+        tablet.copy(idIn(body)).orElseThrow(TabletPages::noTable).truncate();
         yield Reply.ok();
       }
       case "LoadTable" -> {
         var meta = body.path("table_meta");
-        model.loadTable(component.endpoint(), new PartitionId(meta.path("tid").asInt(), meta.path("pid").asInt()),
-            !meta.path("mode").asText().equals("kTableFollower"));
+        model.loadTable(component.endpoint(), idIn(meta),
+            !meta.path("mode").asText().equals("kTableFollower"),
+            meta.has("term") ? OptionalLong.of(meta.path("term").asLong()) : OptionalLong.empty());
         yield Reply.ok();
       }
+      case "GetTermPair" -> termPair(tablet, idIn(body));
+      // Only without entries, as in a leader change.
+      case "AppendEntries" -> raiseTerm(tablet, idIn(body), body.path("term").asLong());
       default -> unknown(call.path());
     };
+  }
+
+  private static PartitionId idIn(JsonNode body) {
+    return new PartitionId(body.path("tid").asInt(), body.path("pid").asInt());
+  }
+
+  /** For a partition that isn't loaded, a tablet responds with its snapshot's term and offset. The model has no snapshots. */
+  private static Reply termPair(Tablet tablet, PartitionId id) {
+    return Reply.json(tablet.copy(id)
+        .map(copy -> Reply.codeFirst(0, "ok").put("term", copy.term()).put("offset", copy.offset())
+            .put("has_table", true).put("is_leader", copy.isLeader()))
+        .orElseGet(() -> Reply.codeFirst(0, "table does not exist").put("term", 0).put("offset", 0)
+            .put("has_table", false)));
+  }
+
+  private static Reply raiseTerm(Tablet tablet, PartitionId id, long term) throws Refused {
+    var copy = tablet.copy(id).orElseThrow(TabletPages::noTable);
+    if (!tablet.refusesWrites() && copy.isLeader()) {
+      throw new Refused(102, "table is leader");
+    }
+    if (!tablet.refusesWrites() && term < copy.term()) {
+      throw new Refused(122, "fail to append entries to replicator");
+    }
+    copy.raiseTerm(term);
+    return Reply.json(Reply.object().put("log_offset", copy.offset()).setAll(Reply.codeFirst(0, "ok")));
   }
 
   private static Refused noTable() {

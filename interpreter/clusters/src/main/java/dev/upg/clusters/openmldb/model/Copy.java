@@ -8,6 +8,7 @@ import java.util.TreeSet;
 public final class Copy {
   private boolean leader;
   private long offset;
+  private long term;
   private long truncatedAt;
   private final Instant loadedAt;
   private boolean diverged;
@@ -15,7 +16,8 @@ public final class Copy {
   private Instant snapshotMadeAt = Instant.MIN;
   private final Set<String> followers = new TreeSet<>();
 
-  Copy(boolean leader, long offset, Instant loadedAt) {
+  Copy(boolean leader, long offset, long term, Instant loadedAt) {
+    this.term = term;
     this.leader = leader;
     this.offset = offset;
     this.loadedAt = loadedAt;
@@ -28,6 +30,15 @@ public final class Copy {
 
   void offset(long newOffset) {
     offset = newOffset;
+  }
+
+  /** A follower rejects a leader whose term is lower. A loaded follower has 0 until its leader connects. */
+  public long term() {
+    return term;
+  }
+
+  public void raiseTerm(long seen) {
+    term = Math.max(term, seen);
   }
 
   /** It has rows that the partition's new leader hasn't. */

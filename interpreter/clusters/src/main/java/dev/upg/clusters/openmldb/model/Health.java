@@ -56,7 +56,15 @@ public record Health(OpenmldbModel model) {
   public boolean isWhole() {
     return model.ops().stream().noneMatch(op -> op.status().isOpen()) && model.tables().stream().allMatch(
         table -> warnings(table).isEmpty() && unalive(table) == 0 && table.partitions().stream().allMatch(
-            partition -> partition.replicas().size() == table.replicaNum() && areLoaded(partition)));
+            partition -> partition.replicas().size() == table.replicaNum() && areLoaded(partition)
+                && !isRejected(partition)));
+  }
+
+  /** Whether a follower rejects its leader's term. No warning shows that. */
+  private boolean isRejected(Partition partition) {
+    return partition.leader().flatMap(leader -> copyOf(partition, leader)).stream()
+        .anyMatch(leader -> partition.liveFollowers().stream().flatMap(one -> copyOf(partition, one).stream())
+            .anyMatch(copy -> copy.term() > leader.term()));
   }
 
   private boolean areLoaded(Partition partition) {

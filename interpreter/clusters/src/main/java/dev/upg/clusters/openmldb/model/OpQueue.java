@@ -98,7 +98,11 @@ public final class OpQueue {
     if (!op.step(load.progress(op.type(), step), work.extra(op))) {
       return;
     }
-    if (failing.remove(op.type()) || !work.ended(op, task, now)) {
+    boolean fails = failing.remove(op.type());
+    if (fails) {
+      work.failsAt(op, task);
+    }
+    if (fails || !work.ended(op, task, now)) {
       op.stepBack();
       op.end(OpStatus.FAILED, now);
     } else if (op.hasTasks()) {

@@ -5,7 +5,9 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** What operations do to the metadata and the tablets, task by task. */
 final class OpWork {
@@ -71,10 +73,20 @@ final class OpWork {
       op.chosen().flatMap(op.partition()::replica).ifPresent(next -> updateLeaderInfo(op.partition(), next));
     } else if (op.currentTask().equals("kLoadTable") && tablet != null) {
       boolean leads = op.type() == OpType.RELOAD_TABLE;
-      var id = op.partition().id();
-      tablet.put(id, new Copy(leads, tablet.onDisk(id).orElse(0L),
-          now.plus(leads ? LOADING.multipliedBy(3) : LOADING).plus(tablet.extraLoading())));
+      tablet.load(op.partition().id(), leads, OptionalLong.empty(), now.plus(leads ? LOADING.multipliedBy(3) : LOADING));
     }
+  }
+
+  /** A leader change that fails in {@code kSelectLeader} may have reached a follower, which rejects its leader from then on. */
+  void failsAt(Op op, String task) {
+    if (task.equals("kSelectLeader")) {
+      long term = op.partition().beginElection();
+      followerCopies(op.partition()).limit(1).forEach(copy -> copy.raiseTerm(term));
+    }
+  }
+
+  private Stream<Copy> followerCopies(Partition partition) {
+    return partition.liveFollowers().stream().flatMap(one -> copy(one.endpoint(), partition).stream());
   }
 
   /** A task is through; false: it has failed. */
@@ -135,19 +147,20 @@ final class OpWork {
         var candidate = op.endpoint().isEmpty() ? furthest(partition) : Optional.of(op.endpoint());
         candidate.ifPresent(op::choose);
         write.accept(partition);
-        leaderCopy(partition).ifPresent(old -> {
-          // The worst case: the last write reaches every follower but a named candidate.
-          old.followers().stream().filter(other -> !op.endpoint().isEmpty() && !other.equals(op.endpoint()))
-              .forEach(other -> copy(other, partition).filter(one -> one.offset() == old.offset() - 1)
-                  .ifPresent(one -> one.offset(old.offset())));
-          // From here on the followers reject the old leader; what it still acknowledges is lost.
-          old.followers().clear();
-        });
+        // The worst case: the last write reaches every follower but a named candidate.
+        leaderCopy(partition).ifPresent(old -> old.followers().stream()
+            .filter(other -> !op.endpoint().isEmpty() && !other.equals(op.endpoint()))
+            .forEach(other -> copy(other, partition).filter(one -> one.offset() == old.offset() - 1)
+                .ifPresent(one -> one.offset(old.offset()))));
+        // From here on the followers reject the old leader; what it still acknowledges is lost.
+        long term = partition.beginElection();
+        followerCopies(partition).forEach(copy -> copy.raiseTerm(term));
         return candidate.isPresent();
       }
       case "kChangeLeader" -> {
         var copy = copy(op.chosen().orElseThrow(), partition);
         copy.ifPresent(next -> next.lead(true));
+        copy.ifPresent(next -> next.raiseTerm(partition.issuedTerm()));
         return copy.isPresent();
       }
       default -> {
@@ -162,8 +175,7 @@ final class OpWork {
    */
   private void updateLeaderInfo(Partition partition, Replica next) {
     // The term starts after the furthest follower's offset, whichever of them leads.
-    long furthest = partition.liveFollowers().stream().flatMap(one -> copy(one.endpoint(), partition).stream())
-        .mapToLong(Copy::offset).max().orElse(0);
+    long furthest = followerCopies(partition).mapToLong(Copy::offset).max().orElse(0);
     partition.lead(next, furthest + 1);
     leaderCopy(partition).ifPresent(copy -> {
       partition.liveFollowers().forEach(one -> copy.followers().add(one.endpoint()));
@@ -179,12 +191,19 @@ final class OpWork {
         .max(Comparator.comparingLong(endpoint -> copy(endpoint, partition).orElseThrow().offset()));
   }
 
-  /** Followers get what their leader had a moment ago, as fast as their tablets take it. */
+  /** Followers get what their leader had a moment ago, as fast as their tablets take it, unless they reject its term. */
   void replicate(Partition partition, Instant now) {
     leaderCopy(partition).ifPresent(leader -> leader.followers().stream().map(tablets::get)
-        .forEach(tablet -> tablet.copy(partition.id())
-            .filter(copy -> copy.isLoaded(now) && copy.offset() < leader.offset())
-            .ifPresent(copy -> copy.offset(Math.min(leader.offset(), copy.offset() + tablet.takes(now))))));
+        .filter(tablet -> tablet.accepts(partition.id(), leader))
+        .forEach(tablet -> tablet.copy(partition.id()).filter(copy -> copy.isLoaded(now))
+            .ifPresent(copy -> follow(copy, leader, tablet.takes(now)))));
+  }
+
+  private static void follow(Copy copy, Copy leader, long entries) {
+    copy.raiseTerm(leader.term());
+    if (copy.offset() < leader.offset()) {
+      copy.offset(Math.min(leader.offset(), copy.offset() + entries));
+    }
   }
 
   /** What follows on an operation that is done: how a replica comes back depends on what its tablet has of it. */
@@ -197,7 +216,8 @@ final class OpWork {
       return Optional.of(OpType.RELOAD_TABLE);
     }
     if (copy.isPresent()) {
-      return Optional.of(copy.get().isDiverged() ? OpType.READD_WITH_DROP : OpType.READD_SIMPLIFY);
+      boolean kept = !copy.get().isDiverged() && op.partition().matches(copy.get());
+      return Optional.of(kept ? OpType.READD_SIMPLIFY : OpType.READD_WITH_DROP);
     }
     long leads = leaderCopy(op.partition()).map(Copy::offset).orElse(0L);
     boolean usable = tablets.get(op.endpoint()).onDisk(op.partition().id()).filter(offset -> offset <= leads)

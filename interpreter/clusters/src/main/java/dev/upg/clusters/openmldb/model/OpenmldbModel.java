@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** The whole cluster. Only tablets count as down. */
@@ -60,7 +61,7 @@ public final class OpenmldbModel extends Model<Role, Component> {
 
   private void load(Partition partition) {
     for (var replica : partition.replicas()) {
-      var copy = new Copy(replica.isLeader(), replica.offset(), now());
+      var copy = new Copy(replica.isLeader(), replica.offset(), Partition.FIRST_TERM, now());
       if (replica.isLeader()) {
         partition.liveFollowers().forEach(one -> copy.followers().add(one.endpoint()));
       }
@@ -183,13 +184,19 @@ public final class OpenmldbModel extends Model<Role, Component> {
   }
 
   /** A tablet is told to load a partition, as leader or follower. */
-  public void loadTable(String endpoint, PartitionId id, boolean leads) throws Refused {
+  public void loadTable(String endpoint, PartitionId id, boolean leads, OptionalLong term) throws Refused {
     var tablet = tablets.get(endpoint);
     if (tablet.copy(id).isPresent()) {
       throw new Refused(101, "table already exists");
     }
-    tablet.put(id, new Copy(leads, tablet.onDisk(id).orElse(0L),
-        now().plus(Duration.ofMillis(1500)).plus(tablet.extraLoading())));
+    tablet.load(id, leads, term, now().plusMillis(1500));
+  }
+
+  /** Counting a big table's rows kills its tablets (OpenMLDB issue 4031). In the model, every table counts as big. */
+  public void countRows(String name) {
+    tables.stream().filter(table -> table.name().equals(name)).flatMap(table -> table.partitions().stream())
+        .flatMap(partition -> partition.leader().stream())
+        .forEach(leader -> doomed.add(tablets.get(leader.endpoint()).component().name()));
   }
 
   public OpQueue queue() {

@@ -7,10 +7,16 @@ import java.util.Optional;
 
 /** A partition in the nameserver's metadata, its leader first or not. Changed by the model only. */
 public final class Partition {
+  static final long FIRST_TERM = 1;
+
   private final PartitionId id;
   private final long diskUsed;
   private final List<Replica> replicas = new ArrayList<>();
-  private final List<Long> termStarts = new ArrayList<>(List.of(0L));
+  private final List<Term> terms = new ArrayList<>(List.of(new Term(FIRST_TERM, 0)));
+  private long issuedTerm = FIRST_TERM;
+
+  /** An entry of {@code term_offset}. */
+  public record Term(long number, long start) {}
 
   /**
    * @param diskUsed bytes; it stays, as the nameserver's number is up to 10 minutes old
@@ -34,7 +40,7 @@ public final class Partition {
   /** The old leader stays marked as one, and dead, until it is recovered. */
   void lead(Replica next, long termStart) {
     if (!leader().equals(Optional.of(next))) {
-      termStarts.add(termStart);
+      terms.add(new Term(issuedTerm, termStart));
     }
     leader().ifPresent(old -> old.alive(false));
     next.lead(true);
@@ -48,9 +54,25 @@ public final class Partition {
     return diskUsed;
   }
 
-  /** The first offset of each leader's term, the oldest first. */
-  public List<Long> termStarts() {
-    return List.copyOf(termStarts);
+  /** The terms of its leaders, the oldest first. */
+  public List<Term> terms() {
+    return List.copyOf(terms);
+  }
+
+  /** Each attempt at a leader change takes two terms. Returns the one for the followers; the next is the new leader's. */
+  long beginElection() {
+    issuedTerm += 2;
+    return issuedTerm - 1;
+  }
+
+  long issuedTerm() {
+    return issuedTerm;
+  }
+
+  /** Whether the nameserver keeps a loaded replica that it recovers: its term is listed, and it ends before the next. */
+  boolean matches(Copy copy) {
+    return terms.stream().anyMatch(term -> term.number() == copy.term())
+        && terms.stream().noneMatch(term -> term.number() > copy.term() && term.start() <= copy.offset());
   }
 
   public List<Replica> replicas() {

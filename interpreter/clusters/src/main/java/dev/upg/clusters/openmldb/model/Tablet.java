@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** A tablet's process with what it has loaded, and its disk. Changed by the model only. */
@@ -12,6 +13,8 @@ public final class Tablet {
   private final Component component;
   private final Map<PartitionId, Copy> copies = new TreeMap<>();
   private final Map<PartitionId, Long> disk = new HashMap<>();
+  /** The term in each {@code table_meta.txt}. Only a load that names a term updates it. */
+  private final Map<PartitionId, Long> storedTerms = new HashMap<>();
   private Duration extraLoading = Duration.ZERO;
   private boolean full;
   private boolean lagging;
@@ -42,7 +45,20 @@ public final class Tablet {
     copies.put(id, copy);
   }
 
+  /** Loads a partition from its disk. */
+  void load(PartitionId id, boolean leads, OptionalLong term, Instant loadedAt) {
+    term.ifPresent(named -> storedTerms.put(id, named));
+    long stored = storedTerms.getOrDefault(id, Partition.FIRST_TERM);
+    put(id, new Copy(leads, onDisk(id).orElse(0L), leads ? stored : 0, loadedAt.plus(extraLoading)));
+  }
+
+  /** Whether its copy takes entries from this leader. In follower mode, a tablet accepts any term. */
+  boolean accepts(PartitionId id, Copy leader) {
+    return copy(id).filter(copy -> refusesWrites || copy.term() <= leader.term()).isPresent();
+  }
+
   void drop(PartitionId id) {
+    storedTerms.remove(id);
     copies.remove(id);
     disk.remove(id);
   }

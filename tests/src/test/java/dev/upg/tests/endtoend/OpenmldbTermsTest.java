@@ -1,0 +1,150 @@
+package dev.upg.tests.endtoend;
+
+import static dev.upg.tests.endtoend.OpenmldbServiceTest.assertFails;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.Thorough;
+import dev.upg.run.event.RunEvent.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Followers that reject their leader's term, on a practice OpenMLDB cluster. The nameserver lists them as alive. */
+@Thorough
+@Timeout(900)
+class OpenmldbTermsTest {
+  private static final Map<String, Object> TABLETS = Map.of("components", List.of("tablet"));
+  private static final Map<String, Object> NAMESERVERS = Map.of("components", List.of("nameserver"));
+  private static final String GROUPS = """
+      playbook "Case"
+      use openmldb
+      inventory {
+        group nameserver: openmldb.Server { nodes 1.. }
+        group tablet: openmldb.Server { nodes 1.. }
+      }
+      let cluster = openmldb.cluster(nameserver, tablet)
+      """;
+
+  @TempDir
+  private Path folder;
+
+  @Test
+  void aRepairedLeaderKeepsItsFollowers() throws Exception {
+    try (var run = new OpenmldbRun(Map.of())) {
+      run.assertRestored(run.resume());
+      run.cluster().crash("tablet-2");
+      run.startOver("restart.upg", TABLETS);
+      var repair = run.resume();
+      run.assertRestored(repair);
+      assertTrue(repair.changes().toString().contains("LoadTable"), repair::toString);
+      assertFalse(repair.changes().toString().contains("AppendEntries"), repair::toString);
+      assertSurvivesFailover(run);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"two-indexes", "writes-paused"})
+  void aRejectedLeaderIsFoundKeptRunningAndCured(String fault) throws Exception {
+    try (var run = new OpenmldbRun(Map.of(), fault)) {
+      var cluster = run.cluster();
+      reloadWithVendorTool(run);
+      var check = Files.readString(OpenmldbUpgrade.PLAYBOOKS.resolve("check.upg"))
+          .replaceAll("(?<=param |if |Release\\(|\\{)version\\b", "target");
+      assertFails(cluster.run(write(check), Map.of()), "demo_db.trans 1");
+      assertFails(cluster.run("restart.upg", TABLETS), "rejected-leader");
+      assertFails(cluster.run("upgrade.upg", Map.of()), "rejected-leader");
+      assertEquals(1, cluster.component("tablet-1").starts());
+
+      run.assertRestored(cluster.run("restart.upg", NAMESERVERS));
+      assertEquals(Outcome.SUCCEEDED, cluster.run(write(check), Map.of()).outcome());
+      if (!fault.equals("writes-paused")) {
+        run.assertNothingLost();
+      }
+    }
+  }
+
+  @Test
+  void aCureThatIsKilledIsResumedAndSurvivesAFailover() throws Exception {
+    try (var run = new OpenmldbRun(Map.of())) {
+      reloadWithVendorTool(run);
+      run.startOver(write(GROUPS + "cluster.recover_replicas(10m)\n"), Map.of());
+      run.killAt(event -> OpenmldbRun.sends(event, "AppendEntries"));
+      run.assertRestored(run.resume());
+      assertSurvivesFailover(run);
+    }
+  }
+
+  @Test
+  void theVendorToolIsFollowedByACure() throws Exception {
+    try (var run = new OpenmldbRun(Map.of(), "auto-failover-off")) {
+      run.assertRestored(run.resume());
+      run.cluster().crash("tablet-2");
+      run.cluster().start("tablet-2");
+      run.cluster().sleep(Duration.ofSeconds(10));
+      run.assertRestored(run.cluster().run(write(GROUPS + "cluster.run_tool(\"recoverdata\", [], 10m)\n"), Map.of()));
+      run.assertNothingLost();
+    }
+  }
+
+  @Test
+  void aFollowerThatAFailedLeaderChangeHasCutOffIsRebuilt() throws Exception {
+    try (var run = new OpenmldbRun(Map.of(), "op-fails=kChangeLeaderOP")) {
+      client(run, "confset auto_failover false", "changeleader trans 0 auto");
+      run.cluster().sleep(Duration.ofSeconds(30));
+      client(run, "confset auto_failover true");
+      assertFalse(run.cluster().state().healthy());
+      run.assertRestored(run.resume());
+      run.assertNothingLost();
+    }
+  }
+
+  /** After an upgrade has moved the leaders of tablet-2 away and back, it crashes and gets {@code recoverdata}. */
+  private static void reloadWithVendorTool(OpenmldbRun run) throws IOException, InterruptedException {
+    run.startOver("restart.upg", TABLETS);
+    run.assertRestored(run.resume());
+    client(run, "confset auto_failover false");
+    run.cluster().crash("tablet-2");
+    run.cluster().start("tablet-2");
+    run.cluster().sleep(Duration.ofSeconds(10));
+    onNameserver(run, "python3 tools/openmldb_ops.py --openmldb_bin_path=./bin/openmldb $zk --cmd=recoverdata");
+    run.cluster().sleep(Duration.ofMinutes(2));
+    client(run, "confset auto_failover true");
+    assertFalse(run.cluster().state().healthy());
+  }
+
+  private static void assertSurvivesFailover(OpenmldbRun run) throws InterruptedException {
+    var leader = run.cluster().now().leaders().get("trans.1");
+    run.cluster().sleep(Duration.ofSeconds(30));
+    run.cluster().crash("tablet-2");
+    run.cluster().sleep(Duration.ofMinutes(2));
+    assertFalse(leader.equals(run.cluster().now().leaders().get("trans.1")));
+    // Replication is asynchronous, so the crash itself may lose the last write.
+    assertTrue(run.cluster().now().lost().values().stream().allMatch(rows -> rows <= 1), run.cluster().now()::toString);
+  }
+
+  private static void client(OpenmldbRun run, String... commands) throws IOException, InterruptedException {
+    for (var command : commands) {
+      onNameserver(run, "./bin/openmldb $zk --role=ns_client --interactive=false --database=demo_db --cmd='" + command + "'");
+    }
+  }
+
+  private static void onNameserver(OpenmldbRun run, String command) throws IOException, InterruptedException {
+    var flags = run.cluster().file("host-1", "nameserver/conf/nameserver.flags");
+    OpenmldbRun.shell("cd " + flags.getParent().getParent()
+        + " && zk=$(grep -E '^--zk_(cluster|root_path)=' conf/nameserver.flags) && " + command);
+  }
+
+  private String write(String playbook) throws IOException {
+    return Files.writeString(folder.resolve("case.upg"), playbook).toString();
+  }
+}
