@@ -41,6 +41,7 @@ class OpenmldbTermsTest {
   @Test
   void aRepairedLeaderKeepsItsFollowers() throws Exception {
     try (var run = new OpenmldbRun(Map.of())) {
+      run.startOver("restart.upg", TABLETS);
       run.assertRestored(run.resume());
       run.cluster().crash("tablet-2");
       run.startOver("restart.upg", TABLETS);
@@ -61,8 +62,8 @@ class OpenmldbTermsTest {
       var check = Files.readString(OpenmldbUpgrade.PLAYBOOKS.resolve("check.upg"))
           .replaceAll("(?<=param |if |Release\\(|\\{)version\\b", "target");
       assertFails(cluster.run(write(check), Map.of()), "demo_db.trans 1");
-      assertFails(cluster.run("restart.upg", TABLETS), "rejected-leader");
-      assertFails(cluster.run("upgrade.upg", Map.of()), "rejected-leader");
+      assertFails(cluster.run("restart.upg", TABLETS), "followers reject the term of tablet-2");
+      assertFails(cluster.run("upgrade.upg", Map.of()), "followers reject the term of tablet-2");
       assertEquals(1, cluster.component("tablet-1").starts());
 
       run.assertRestored(cluster.run("restart.upg", NAMESERVERS));
@@ -134,7 +135,8 @@ class OpenmldbTermsTest {
 
   private static void client(OpenmldbRun run, String... commands) throws IOException, InterruptedException {
     for (var command : commands) {
-      onNameserver(run, "./bin/openmldb $zk --role=ns_client --interactive=false --database=demo_db --cmd='" + command + "'");
+      onNameserver(run,
+          "./bin/openmldb $zk --role=ns_client --interactive=false --database=demo_db --cmd='" + command + "'");
     }
   }
 

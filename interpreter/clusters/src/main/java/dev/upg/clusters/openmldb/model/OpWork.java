@@ -73,7 +73,8 @@ final class OpWork {
       op.chosen().flatMap(op.partition()::replica).ifPresent(next -> updateLeaderInfo(op.partition(), next));
     } else if (op.currentTask().equals("kLoadTable") && tablet != null) {
       boolean leads = op.type() == OpType.RELOAD_TABLE;
-      tablet.load(op.partition().id(), leads, OptionalLong.empty(), now.plus(leads ? LOADING.multipliedBy(3) : LOADING));
+      tablet.load(op.partition().id(), leads, OptionalLong.empty(),
+          now.plus(leads ? LOADING.multipliedBy(3) : LOADING));
     }
   }
 
