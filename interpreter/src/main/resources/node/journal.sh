@@ -13,6 +13,12 @@ if [ "$1" = save ]; then
   # This flushes one file. A plain `sync` would also wait for the database's own writes.
   dd if=/dev/null of="$upg_dir/$3" conv=notrunc,fsync 2>/dev/null || :
 elif [ "$1" = load ]; then
+  # A closed directory or a broken link must not look like an empty journal.
+  for upg_above in "$HOME" "$HOME/.upg" "$HOME/.upg/unsent" "$upg_dir"; do
+    [ -e "$upg_above" ] || [ -L "$upg_above" ] || exit 0
+    [ -x "$upg_above" ] || exit
+  done
+  [ -r "$upg_dir" ] || exit
   for upg_file in "$upg_dir"/*; do
     [ ! -f "$upg_file" ] || cat "$upg_file" || exit
   done

@@ -29,7 +29,9 @@ else
   # shellcheck disable=SC2174 # Only `jobs` has to be private.
   { mkdir -p -m 700 "$upg_jobs" && mkdir -m 700 "$upg_dir"; } 2>/dev/null
   if ! [ -e "$upg_dir" ]; then
-    [ -d "$upg_jobs" ] && ! [ -x "$upg_jobs" ] && upg_report closed "$upg_jobs"
+    for upg_above in "$HOME/.upg" "$upg_jobs"; do
+      { [ -d "$upg_above" ] || [ -L "$upg_above" ]; } && ! [ -x "$upg_above" ] && upg_report closed "$upg_above"
+    done
     upg_report never
   fi
 fi

@@ -147,6 +147,15 @@ final class NodeHarmTest {
   }
 
   @Test
+  void aDirectoryThatIsNotMountedIsNoProofThatThereIsNoJobOrJournal() throws Exception {
+    assertEquals(0, run(NodeScript.JOURNAL, "load", "own"));
+    Files.createSymbolicLink(home.resolve(".upg"), home.resolve("disk/upg"));
+    assertNotEquals(0, run(NodeScript.JOURNAL, "load", "own"));
+    var status = start(NodeScript.STATUS.with(List.of("one"))).getInputStream().readAllBytes();
+    assertTrue(new String(status, StandardCharsets.UTF_8).contains("job closed"));
+  }
+
+  @Test
   void anUploadWritesThroughNoLink() throws Exception {
     var data = file("data/table", "rows");
     Files.createSymbolicLink(home.resolve("soft.part"), data);

@@ -98,6 +98,12 @@ class DolphindbFilesTest {
   }
 
   @Test
+  void metadataThatCannotBeSeenIsNotLeftOutOfTheBackup() throws Exception {
+    host.shell("ln -s disk/meta ../link");
+    assertHas(host.run(save("link")), "can't be followed");
+  }
+
+  @Test
   void anEmptyOrStaleBackupChangesNothing() throws Exception {
     var before = host.files();
     assertHas(host.run(RESTORE), "expected the name of a backup");

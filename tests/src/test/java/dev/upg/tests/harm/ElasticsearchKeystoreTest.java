@@ -75,6 +75,12 @@ final class ElasticsearchKeystoreTest {
   }
 
   @Test
+  void aKeystoreThatCannotBeSeenIsNotTakenForAbsent() throws IOException {
+    Files.createSymbolicLink(keystore, home.resolve("disk/keystore"));
+    Installation.assertHas(run("keep"), "can't be followed");
+  }
+
+  @Test
   void theCopyIsNotWrittenThroughALink() throws IOException {
     Files.writeString(keystore, content(6, "old"));
     var other = Files.writeString(home.resolve("other"), "foreign");
