@@ -68,7 +68,8 @@ public final class CaseProgram {
     // Nodes may share a machine, and exchanges name the node.
     addresses
         .replaceAll((node, real) -> new HostAddress(node, Optional.empty(), Optional.empty(), Optional.empty(), false));
-    return new Bound(program, bound.parameters(), bound.groups(), addresses, bound.limit(), bound.sudo());
+    return new Bound(program, bound.parameters(), bound.groups(), addresses, bound.inventory(), bound.limit(),
+        bound.sudo());
   }
 
   private static Diagnostic withHelpForCase(Diagnostic diagnostic) {

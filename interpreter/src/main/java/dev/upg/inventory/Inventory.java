@@ -5,24 +5,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
  * Nodes and groups as an inventory file and the files beside it say, in the order written.
  *
  * @param groups each group's nodes, those of its children included, each once
+ * @param descendants for each group, its own name and those of all groups below it
  * @param configured what was taken from Ansible's settings, for the operator
  * @param reread the inventory with the encrypted files that a password typed since then opens
  * @param servers those of the hosts that have been asked for them
  */
-public record Inventory(List<InventoryNode> nodes, Map<String, List<InventoryNode>> groups, Span file,
-    Optional<String> configured, Supplier<Inventory> reread, List<HostServers> servers) {
+public record Inventory(List<InventoryNode> nodes, Map<String, List<InventoryNode>> groups,
+    Map<String, Set<String>> descendants, Span file, Optional<String> configured, Supplier<Inventory> reread,
+    List<HostServers> servers) {
   public Inventory {
     nodes = List.copyOf(nodes);
     groups = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(groups));
   }
 
   public Inventory with(List<HostServers> found) {
-    return new Inventory(nodes, groups, file, configured, () -> reread.get().with(found), found);
+    return new Inventory(nodes, groups, descendants, file, configured, () -> reread.get().with(found), found);
   }
 }

@@ -10,6 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Works out groups, precedence and addresses. The order is in the package's description. */
 final class Resolver {
@@ -56,7 +58,10 @@ final class Resolver {
     draft.nodes.forEach((name, node) -> nodes.put(name, node(node, settings.get(name), closed.get(name), templates)));
     var groups = new LinkedHashMap<String, List<InventoryNode>>();
     members.forEach((group, names) -> groups.put(group, names.stream().map(nodes::get).toList()));
-    return new Inventory(List.copyOf(nodes.values()), groups, file, project.summary(),
+    var descendants = new HashMap<String, Set<String>>();
+    draft.groups.forEach((name, group) -> descendants.put(name,
+        group.withDescendants().stream().map(part -> part.name).collect(Collectors.toSet())));
+    return new Inventory(List.copyOf(nodes.values()), groups, descendants, file, project.summary(),
         () -> new Resolver(draft, files, use, project).resolve(file), List.of());
   }
 

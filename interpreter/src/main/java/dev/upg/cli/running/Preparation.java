@@ -105,7 +105,7 @@ public record Preparation(Environment environment, RunOptions options, Parts par
     }
     // The operator may have typed the sudo password already.
     return bound
-        .map(own -> new Bound(program, own.parameters(), own.groups(), own.addresses(),
+        .map(own -> new Bound(program, own.parameters(), own.groups(), own.addresses(), own.inventory(),
             own.limit().map(this::onlyNamed),
             own.addresses().equals(undone.addresses()) ? undone.sudo() : own.sudo()));
   }

@@ -51,7 +51,8 @@ public final class Binder {
     var limited = limit(limit, inventory, groups, missing > 0, diagnostics);
     return diagnostics.hasErrors()
         ? Optional.empty()
-        : Optional.of(new Bound(program, parameters, groups, addresses, limited,
+        : Optional.of(new Bound(program, parameters, groups, addresses,
+            nodes.map(Bound::inventory).orElse(InventoryGroups.NONE), limited,
             nodes.map(Bound::sudo).orElseGet(() -> new SudoPasswords(Map.of()))));
   }
 

@@ -22,11 +22,13 @@ import java.util.stream.Stream;
  * @param parameters the values given; a parameter that has a default may be missing
  * @param groups the nodes of each group of the inventory block; a variable that has a default, or may be discovered, may be missing
  * @param addresses how each of those nodes is reached, by name
+ * @param inventory all its groups
  * @param limit the names of the nodes that loops are limited to; empty: no limit
  * @param undone for a rollback, what it has to know of the run that it undoes
  */
 public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<String, List<Value.NodeRef>> groups,
-    Map<String, HostAddress> addresses, Optional<Set<String>> limit, SudoPasswords sudo, Optional<Undone> undone) {
+    Map<String, HostAddress> addresses, InventoryGroups inventory, Optional<Set<String>> limit, SudoPasswords sudo,
+    Optional<Undone> undone) {
   /**
    * @param down the nodes that the run, or an earlier rollback of it, may have left down
    * @param postponed the changed nodes that are left to another rollback
@@ -60,8 +62,8 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
   }
 
   public Bound(CheckedProgram program, Map<String, Value> parameters, Map<String, List<Value.NodeRef>> groups,
-      Map<String, HostAddress> addresses, Optional<Set<String>> limit, SudoPasswords sudo) {
-    this(program, parameters, groups, addresses, limit, sudo, Optional.empty());
+      Map<String, HostAddress> addresses, InventoryGroups inventory, Optional<Set<String>> limit, SudoPasswords sudo) {
+    this(program, parameters, groups, addresses, inventory, limit, sudo, Optional.empty());
   }
 
   public Bound {
@@ -96,7 +98,7 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
   }
 
   public Bound with(SudoPasswords passwords) {
-    return new Bound(program, parameters, groups, addresses, limit, passwords, undone);
+    return new Bound(program, parameters, groups, addresses, inventory, limit, passwords, undone);
   }
 
   /** Whether {@code --limit}, if there is one, has the node. It never leaves out this machine. */
@@ -120,7 +122,7 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
 
   /** The same as the rollback of a run. */
   public Bound undoing(Undone run) {
-    return new Bound(program, parameters, groups, addresses, limit, sudo, Optional.of(run));
+    return new Bound(program, parameters, groups, addresses, inventory, limit, sudo, Optional.of(run));
   }
 
   /** With what its rollback was given for the parameters of its {@code @current} scopes. */
@@ -128,7 +130,7 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
     var corrected = new HashMap<>(parameters);
     program.currentParameters().stream().filter(rollback.program.currentParameters()::contains)
         .filter(rollback.parameters::containsKey).forEach(name -> corrected.put(name, rollback.parameters.get(name)));
-    return new Bound(program, corrected, groups, addresses, limit, sudo, undone);
+    return new Bound(program, corrected, groups, addresses, inventory, limit, sudo, undone);
   }
 
   /** The secrets among its parameters and the variables of its nodes. */
@@ -148,7 +150,7 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
       return nodes.stream().sorted(Comparator.comparing(node -> ranks.getOrDefault(node.name(), Integer.MAX_VALUE)))
           .toList();
     });
-    return new Bound(program, parameters, sorted, addresses, limit, sudo, undone);
+    return new Bound(program, parameters, sorted, addresses, inventory, limit, sudo, undone);
   }
 
   /** Whether the playbook's {@code @rollback} is only for parameters that weren't given, or are empty. A misspelled name keeps the rollback. */

@@ -33,6 +33,8 @@ final class GroupBinder {
   private final Set<String> told = new HashSet<>();
   private final NodeProblems problems = new NodeProblems();
   private final Map<String, InventoryNode> used = new LinkedHashMap<>();
+  /** The inventory's groups that the nodes come from. */
+  private final Set<String> bound = new HashSet<>();
 
   private GroupBinder(boolean opensVaults, Diagnostics diagnostics) {
     this.opensVaults = opensVaults;
@@ -64,11 +66,13 @@ final class GroupBinder {
     NodeProblems.of(binder.used.values().stream().distinct().toList()).forEach(diagnostics::add);
     var passwords = new HashMap<String, SudoPasswords.Given>();
     binder.used.forEach((name, node) -> BecomePassword.of(node).ifPresent(given -> passwords.put(name, given)));
-    return new Bound(program, Map.of(), groups, binder.addresses(), Optional.empty(), new SudoPasswords(passwords));
+    return new Bound(program, Map.of(), groups, binder.addresses(),
+        InventoryGroups.of(inventory, binder.bound, binder.used), Optional.empty(), new SudoPasswords(passwords));
   }
 
   private List<Value.NodeRef> group(CheckedProgram.Group group, GroupFinder.Found found, Inventory inventory,
       int missing) {
+    bound.addAll(found.names());
     var nodes = found.nodes();
     var servers = new ArrayList<Value.NodeRef>();
     for (var node : nodes) {

@@ -32,8 +32,16 @@ record GroupFinder(Collection<CheckedProgram.Group> declared, Inventory inventor
    */
   private static final Pattern REPLACED = Pattern.compile("^[\\d\\W]|\\W", Pattern.UNICODE_CHARACTER_CLASS);
 
-  /** @param name as the inventory has it */
-  record Found(String name, List<InventoryNode> nodes) {}
+  /** @param names as the inventory has them */
+  record Found(List<String> names, List<InventoryNode> nodes) {
+    Found(String name, List<InventoryNode> nodes) {
+      this(List.of(name), nodes);
+    }
+
+    String name() {
+      return String.join(",", names);
+    }
+  }
 
   private static final Set<String> IMPLICIT = Set.of("all", "ungrouped");
   private static final int MAX_LISTED = 20;
@@ -111,7 +119,7 @@ record GroupFinder(Collection<CheckedProgram.Group> declared, Inventory inventor
     var unknown = names.stream().filter(name -> !inventory.groups().containsKey(name)).toList();
     unknown.forEach(name -> diagnostics.add(missing(name).help("Correct the name in `--group`.")));
     return unknown.isEmpty()
-        ? Optional.of(new Found(String.join(",", names), names.stream()
+        ? Optional.of(new Found(names, names.stream()
             .flatMap(name -> inventory.groups().getOrDefault(name, List.of()).stream()).distinct().toList()))
         : Optional.empty();
   }

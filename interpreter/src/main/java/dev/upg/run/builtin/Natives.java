@@ -21,6 +21,7 @@ public final class Natives {
     PackageNatives.addTo(all);
     FileNatives.addTo(all);
     NoteNatives.addTo(all);
+    InventoryNatives.addTo(all);
     HttpNatives.addTo(all);
     DolphindbNatives.addTo(all);
     PegasusNatives.addTo(all);

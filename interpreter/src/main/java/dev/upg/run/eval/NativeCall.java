@@ -4,6 +4,7 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.OnResume;
 import dev.upg.language.value.Value;
+import dev.upg.run.bind.InventoryGroups;
 import dev.upg.run.effect.CommandEffect;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.NativeEffect;
@@ -15,6 +16,8 @@ import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import dev.upg.run.state.Notes;
 import dev.upg.run.state.Position;
+import dev.upg.transport.host.Endpoint;
+import dev.upg.transport.host.HostAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -171,6 +174,19 @@ public final class NativeCall {
   /** Whether {@code --limit}, if there is one, has the node. */
   public boolean isSelected(Value.NodeRef node) {
     return frame.program().bound().isInLimit(node);
+  }
+
+  public InventoryGroups inventoryGroups() {
+    return frame.program().bound().inventory();
+  }
+
+  public HostAddress address(Value.NodeRef node) {
+    return frame.program().bound().address(node);
+  }
+
+  /** Where SSH would connect to. It doesn't connect. */
+  public Endpoint endpoint(HostAddress address) throws InterruptedException {
+    return frame.context().run().hosts().connector().endpoint(address);
   }
 
   /** In the {@code leave} of a scope: whether its block ran to its end. */

@@ -4,6 +4,7 @@ import dev.upg.run.effect.Hosts;
 import dev.upg.transport.host.Command;
 import dev.upg.transport.host.CommandResult;
 import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.Endpoint;
 import dev.upg.transport.host.Host;
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
@@ -36,6 +37,11 @@ public final class ThisMachine implements Host {
       @Override
       public Optional<Path> localDirectory() {
         return directory;
+      }
+
+      @Override
+      public Endpoint endpoint(HostAddress address) throws InterruptedException {
+        return nodes.endpoint(address);
       }
 
       @Override

@@ -9,6 +9,11 @@ public interface Connector extends AutoCloseable {
   /** Doesn't connect yet: the first command does. */
   Host host(HostAddress address);
 
+  /** Where a connection to this address would go, with the SSH configuration if that can be read. Doesn't connect. */
+  default Endpoint endpoint(HostAddress address) throws InterruptedException {
+    return Endpoint.of(address);
+  }
+
   /** The response to a request over HTTP or a database's protocol. */
   record Reply(int status, String body) {}
 

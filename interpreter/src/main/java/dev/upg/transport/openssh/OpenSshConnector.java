@@ -1,6 +1,7 @@
 package dev.upg.transport.openssh;
 
 import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.Endpoint;
 import dev.upg.transport.host.Host;
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
@@ -54,6 +55,16 @@ public final class OpenSshConnector implements Connector {
   public OpenSshConnector(OpenSshOptions options) {
     this.options = options;
     this.program = new SshProgram(options, threads);
+  }
+
+  @Override
+  public Endpoint endpoint(HostAddress address) throws InterruptedException {
+    try {
+      var destination = program.destination(address);
+      return new Endpoint(destination.hostName(), Integer.parseInt(destination.port()));
+    } catch (HostFailure e) {
+      return Endpoint.of(address);
+    }
   }
 
   @Override

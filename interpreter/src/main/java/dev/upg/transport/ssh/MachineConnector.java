@@ -1,6 +1,7 @@
 package dev.upg.transport.ssh;
 
 import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.Endpoint;
 import dev.upg.transport.host.Host;
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.local.LocalHost;
@@ -16,6 +17,11 @@ public final class MachineConnector implements Connector {
 
   public MachineConnector(Connector ssh) {
     this.ssh = ssh;
+  }
+
+  @Override
+  public Endpoint endpoint(HostAddress address) throws InterruptedException {
+    return address.local() ? Endpoint.of(address) : ssh.endpoint(address);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.upg.transport.ssh;
 
 import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.Endpoint;
 import dev.upg.transport.host.Host;
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
@@ -43,6 +44,16 @@ public final class SshConnector implements Connector {
     } catch (HostFailure.CannotRun e) {
       // The first command reports any other failure.
       return e instanceof HostFailure.NeedsOpenSsh reason ? Optional.of(reason) : Optional.empty();
+    }
+  }
+
+  @Override
+  public Endpoint endpoint(HostAddress address) throws InterruptedException {
+    try {
+      var target = Route.to(address, options).target();
+      return new Endpoint(target.hostName(), target.port());
+    } catch (HostFailure.CannotRun e) {
+      return fallback.isPresent() ? fallback.get().endpoint(address) : Endpoint.of(address);
     }
   }
 

@@ -96,6 +96,7 @@ final class Cluster {
       case IS_FINALIZED -> Optional.of(String.valueOf(isFinalized));
       case FIND_PROCESS -> Optional.of(member.hasProcess() ? member.pid + " 1" : "");
       case FIND_ELSEWHERE -> Optional.of("");
+      case FIND_DATABASES -> Optional.of("complete");
       case LOGIN_USER -> Optional.of("kv");
       case START_OPTIONS -> Optional.of(namesProcess(command, member) ? "user=1000\nopen_files=1024" : "");
       case IDENTIFY -> namesProcess(command, member)

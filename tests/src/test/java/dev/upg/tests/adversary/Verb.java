@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** The requests that a member understands, and the two other moments at which something can happen. */
 enum Verb {
-  STATUS, NEXT_START, IS_FINALIZED, FIND_PROCESS, FIND_ELSEWHERE, LOGIN_USER, IDENTIFY, START_OPTIONS, HAND_OVER, BEGIN_HAND_OVER, DRAIN, UNDRAIN, FLUSH, STOP, INSTALL, START, RESTART, FINALIZE,
+  STATUS, NEXT_START, IS_FINALIZED, FIND_PROCESS, FIND_ELSEWHERE, FIND_DATABASES, LOGIN_USER, IDENTIFY, START_OPTIONS, HAND_OVER, BEGIN_HAND_OVER, DRAIN, UNDRAIN, FLUSH, STOP, INSTALL, START, RESTART, FINALIZE,
   /** A process of upg begins. */
   LAUNCH,
   /** The operator is asked a question. */
@@ -34,6 +34,9 @@ enum Verb {
     }
     if (command.startsWith("cat /proc/sys/kernel/random/boot_id")) {
       return Optional.of(IDENTIFY);
+    }
+    if (command.startsWith("# find the servers of known databases")) {
+      return Optional.of(FIND_DATABASES);
     }
     if (command.equals("id -un")) {
       return Optional.of(LOGIN_USER);

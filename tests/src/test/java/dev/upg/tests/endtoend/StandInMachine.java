@@ -4,6 +4,7 @@ import dev.upg.Executable;
 import dev.upg.practice.PracticeCluster;
 import dev.upg.tests.library.LocalRepository;
 import dev.upg.tests.library.PreludeConnector;
+import dev.upg.tests.library.VisibleProcesses;
 import dev.upg.transport.host.Connector;
 import dev.upg.transport.host.Host;
 import dev.upg.transport.host.HostAddress;
@@ -45,8 +46,9 @@ final class StandInMachine {
       @Override
       public Host host(HostAddress address) {
         var prelude = root(cluster, address.port().map(String::valueOf).orElse("")).resolve("prelude.sh");
-        return (Files.exists(prelude) ? new PreludeConnector(connector, ". '" + prelude + "'\n", "") : connector)
-            .host(address);
+        var host = Files.exists(prelude) ? new PreludeConnector(connector, ". '" + prelude + "'\n", "") : connector;
+        // The practice nodes' processes are all on this machine.
+        return VisibleProcesses.below(prelude.getParent(), host).host(address);
       }
 
       @Override

@@ -172,8 +172,19 @@ class RollingContractTest extends ToyServers {
     edit("upgrade.upg", "toy.roll(db, rollout)", """
         toy.stop(db, db[1], rollout)
         toy.install(db, db[1], rollout.with(release: rollout.release.with(update_os: true)))""");
-    assertEnds(upgrade(INSTALL), FAILED, "has changed since its check: c is silent");
+    assertEnds(upgrade(INSTALL, "--accept", "other-database=other tests run servers on this machine"), FAILED,
+        "has changed since its check: c is silent");
     assertEquals("stop-b start-b", events());
+  }
+
+  @Test
+  void aHostOfAnotherDatabaseIsNotStoppedForAReboot() throws IOException {
+    Files.writeString(folder.resolve("hosts.ini"), Files.readString(folder.resolve("hosts.ini")) + "[etcd]\nb\n");
+    edit("upgrade.upg", "toy.roll(db, rollout)", """
+        toy.preflight(db, rollout)
+        toy.stop(db, db[1], rollout.with(release: rollout.release.with(update_os: true)))""");
+    assertEnds(upgrade(INSTALL), FAILED, "b was not stopped", "`etcd`", "[other-database]");
+    assertEquals("", events());
   }
 
   @Test
