@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.upg.Gate;
+import dev.upg.clusters.script.ScriptFiles;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.clock.Clock;
 import dev.upg.transport.host.Connector;

@@ -177,7 +177,7 @@ final class WorstCaseTest {
             "pegasus._next_node", "pegasus._note", "pegasus._first",
             "service._note", "service._noted", "service._is_inherited", "service._is_first", "service.is_given_up",
             "service._is_unfinished", "service._is_before_retry", "service._note_masked", "machine._note",
-            "machine._noted"),
+            "machine._noted", "machine._groups", "machine._entries", "machine.shares_address"),
         unlimited);
   }
 
