@@ -32,7 +32,8 @@ final class AdviceCoverageTest {
   private static final Set<String> NO_COMMANDS = Set.of("address", "address:port", "container", "home", "port", "tools",
       "archive", "version", "shell_on", "collector_config", "config", "files", "prepare", "roll", "meta_level",
       "restart_window",
-      "${old}", "${line}", "package.previous", "server_list", "config.ini", "pegasus_server -v", "sha256sum", "${settings.join(\"",
+      "${old}", "${line}", "package.previous", "server_list", "config.ini", "pegasus_server -v", "sha256sum",
+      "${settings.join(\"",
       "\")}");
 
   @Test
