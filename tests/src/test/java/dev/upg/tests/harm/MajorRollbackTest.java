@@ -68,12 +68,13 @@ final class MajorRollbackTest {
             mkdir -p "$WORK"
             printf '%s\\n' postgres UTF8 C C > "$WORK/initdb"
             "$BIN/initdb" -D "$OLD_DATA" -N -U postgres -E UTF8 --locale C --wal-segsize 1 -A trust > /dev/null
-            printf '%s\\n' "shared_preload_libraries = pg_prewarm" 'fsync = off' 'shared_buffers = 16MB' >> "$OLD_DATA/postgresql.conf"
+            printf '%s\\n' "shared_preload_libraries = pg_prewarm" 'fsync = off' 'wal_log_hints = on' 'shared_buffers = 16MB' >> "$OLD_DATA/postgresql.conf"
             control "$BIN" "$OLD_DATA" 'Database system identifier' > id
             start "$OLD_DATA" '-c max_worker_processes=0'
             query 'CREATE TABLE ledger AS SELECT 1 AS n'
             create "$BIN" "$NEW_DATA" "--waldir=$NEW_OUTSIDE"
             halt "$BIN" "$OLD_DATA"
+            control "$BIN" "$OLD_DATA" 'Latest checkpoint location' > "$WORK/checkpoint"
             copy_settings "$OLD_DATA" "$OLD_DATA" "$NEW_DATA" "$NEW_DATA"
             cp "$OLD_DATA/pg_hba.conf" "$NEW_DATA"
             cd "$WORK"
@@ -129,6 +130,7 @@ final class MajorRollbackTest {
       as_of_040; next_second; primary; query 'CREATE TABLE since ()'; stop; standby           | a checkpoint that pg_upgrade may not
       interrupted; primary; query 'CREATE TABLE since ()'                                     | started as a primary
       as_of_040; primary -b; write; stop; touch "$WORK/pg_upgrade.out"                        | which both versions share
+      cp -a now/new now/copy; promote; write; stop; rm -r now/new now/wal; mv now/copy now/new; cp -a upgraded/wal now | which both versions share
       rm now/new/global/pg_control                                                            | new has no valid pg_control
       printf x > c; dd if=c of=now/new/global/pg_control bs=1 seek=200 conv=notrunc 2> c.err  | new has no valid pg_control
       rm now/old/global/pg_control.old                                                        | old has no valid pg_control
@@ -140,6 +142,22 @@ final class MajorRollbackTest {
         (discard_new) 2>&1 || echo "exit $?"
         [ -d "$NEW_DATA/base" ] && [ ! -e "$OLD_DATA/global/pg_control" ]""");
     assertTrue(output.contains(reason) && output.endsWith("exit 11"), output);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      true                                                 | state shut down
+      enable                                               | state shut down
+      enable; start "$OLD_DATA"                            | restarted, running, state in production
+      enable; start "$OLD_DATA"; crash "$OLD_DATA"         | restarted, state in production
+      enable; start "$OLD_DATA"; halt "$BIN" "$OLD_DATA"   | restarted, state shut down
+      """)
+  void aStartOfTheOldPrimaryIsSeen(String history, String description) throws Exception {
+    var output = shell(FRESH + """
+        enable() { mv now/old/global/pg_control.old now/old/global/pg_control; }
+        %s
+        describe_old | grep -v '^timeline\\|^position'""".formatted(history));
+    assertEquals(description, output.replace("\n", ", "));
   }
 
   /** PostgreSQL refuses to run as root. */
