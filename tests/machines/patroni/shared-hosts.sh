@@ -4,7 +4,7 @@
 update=(--set update_os=true --set ca=ca.pem)
 export JOB=restart
 on m3 systemctl stop etcd
-on m1 systemd-run --quiet --unit reports sleep infinity
+on m1 systemd-run --quiet --unit reports --service-type oneshot --no-block sleep infinity
 
 refuses 'm1, m2: a reboot would also stop etcd, .* it runs in etcd.service.* \[other-database\]' "${update[@]}"
 says 'a reboot of m1 also stops [a-z, -]*reports'

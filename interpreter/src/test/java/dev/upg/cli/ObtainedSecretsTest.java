@@ -113,6 +113,19 @@ final class ObtainedSecretsTest extends CommandsInFolder {
         """ + LOGIN + "with drained(api) {\n" + UNTIL_FIXED + "}");
   }
 
+  /** A job's output is a file on the node, which a resume would report with another token in its mask. */
+  @Test
+  void aCommandThatGetsATokenWritesItToNoFile() throws IOException {
+    begin(false, Exit.FINE, """
+        let token = server.ask_secret("/login").get("auth").get("token")
+        remote web[0] env { TOKEN: token } "echo $TOKEN >&2"
+        """);
+    try (var runs = Files.list(folder.resolve(".upg/runs"))) {
+      var journal = Files.readString(runs.filter(Files::isDirectory).findFirst().orElseThrow().resolve("journal"));
+      assertFalse(journal.contains("/.upg/jobs/"), journal);
+    }
+  }
+
   @Test
   void aPlanLogsInButSendsNoSecretChange() throws IOException {
     prepare(false, LOGIN

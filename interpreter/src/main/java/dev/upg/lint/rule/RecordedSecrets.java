@@ -7,6 +7,7 @@ import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.MapEntry;
 import dev.upg.language.tree.Node;
+import dev.upg.language.tree.TemplatePart;
 import dev.upg.lint.Place;
 import dev.upg.lint.flow.Responses;
 import java.util.HashSet;
@@ -50,6 +51,7 @@ final class RecordedSecrets {
       case MapEntry entry when NAME.matcher(key(entry)).matches() -> Stream.of(term.at(entry.value()));
       case Expression.Call call -> Stream.concat(headers(term), arguments(term));
       case Expression.RemoteCommand command -> holes(term, at.functions().text(command));
+      case Expression.Template template -> holes(term, template);
       default -> Stream.empty();
     };
   }
@@ -76,6 +78,14 @@ final class RecordedSecrets {
     return IntStream.range(0, text.length()).filter(index -> CommandText.isHole(text.charAt(index)))
         .filter(index -> BEFORE_VALUE.matcher(text).region(Math.max(0, index - LONGEST_OPTION), index).find()).boxed()
         .flatMap(index -> script.hole(text.charAt(index)).stream()).map(command::at);
+  }
+
+  private static Stream<Term> holes(Term text, Expression.Template template) {
+    var parts = template.parts();
+    return IntStream.range(1, parts.size())
+        .filter(index -> parts.get(index - 1) instanceof TemplatePart.Text before
+            && BEFORE_VALUE.matcher(before.span().text()).find())
+        .mapToObj(index -> text.at(parts.get(index)));
   }
 
   private static String key(MapEntry entry) {

@@ -120,8 +120,8 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     var accept = effect.accept().stream().map(String::valueOf).toList();
     var meaning = site.meaning(at, effect::programs);
     var repeat = repeat(onResume, meaning, at);
-    // A job keeps its output in a file on the node, and a resume would report it.
-    boolean hasJob = isCommand && !effect.isSecret();
+    // A job keeps its output in a file on the node. A resume would report that, and can't mask an earlier process's token.
+    boolean hasJob = isCommand && !effect.isSecret() && !run.reporter().obtained().areIn(effect.parts());
     Supplier<Attempt> begin = () -> new Attempt(run.ledger(), key, node.name(), run.hosts().address(node),
         hasJob, repeat, check,
         job -> {

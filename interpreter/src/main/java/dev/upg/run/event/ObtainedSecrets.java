@@ -40,6 +40,11 @@ public final class ObtainedSecrets {
         .forEach(text -> masked.keep(new Value.Secret(text)));
   }
 
+  /** Whether one occurs in these parts of a request. */
+  public boolean areIn(List<String> parts) {
+    return parts.stream().anyMatch(part -> !hide(part).equals(part));
+  }
+
   /** Those that occur in a text. */
   public List<String> in(String text) {
     return texts.stream().filter(text::contains).toList();

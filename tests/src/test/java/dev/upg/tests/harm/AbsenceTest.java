@@ -56,6 +56,16 @@ final class AbsenceTest {
     assertEquals("new\nedited", kv.shell("cat ../.upg/files/*before-RUN ../.upg/files/*before-RUN.2*"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"true", "file one/conf"})
+  void aLinkThatHasMovedIsNotFollowed(String before) throws Exception {
+    kv.shell("mkdir one; ln -s one current; text=precious file two/conf; " + before);
+    replace("current/conf");
+    kv.shell("ln -sfn two current");
+    assertHas(kv.run(ROLL_BACK), "a link has changed");
+    assertEquals("precious", kv.shell("cat two/conf"));
+  }
+
   /** The mark of 0.4.0 is empty. */
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
@@ -77,7 +87,7 @@ final class AbsenceTest {
     kv.shell(layout);
     assertHas(kv.run(SERVER + RELEASE.formatted("conf")
         + "report.require_none(service.check_release([server], release, room: 0B))"), "[bad-target]");
-    assertHas(kv.run("say \"${package.sha256_on(node, \"${node.home}/conf\")}\""), "can't read HOME/conf");
+    assertHas(kv.run("let _ = package.sha256_on(node, \"${node.home}/conf\")"), "can't read HOME/conf");
     kv.run(SERVER + "server.keep_copy(\"${node.home}/conf\")");
     assertEquals("", kv.shell("ls ../.upg/files"));
   }
@@ -85,7 +95,7 @@ final class AbsenceTest {
   @Test
   void outputThatIsNoChecksumIsNoAbsence() throws Exception {
     kv.setPrelude("sha256sum() { echo 0123; }");
-    assertHas(kv.run("say \"${package.sha256_on(node, \"${node.home}/../next\")}\""), "printed no checksum");
+    assertHas(kv.run("let _ = package.sha256_on(node, \"${node.home}/../next\")"), "printed no checksum");
   }
 
   @Test

@@ -59,7 +59,7 @@ final class OtherDatabaseTest {
     start("a/openmldb", "--role=sql_client");
     start("a/python3", "/usr/bin/patronictl");
     assertEquals(List.of(),
-        check("[etcd:children]\netcd_main\n[kafka_connect]\nh\n[replica]\nh\n[redis]\nfar ansible_port=2\n"));
+        check("[etcd:children]\netcd_main\n[KafkaConnect]\nh\n[server]\nh\n[replica]\nh\n[redis]\nfar ansible_port=2\n"));
   }
 
   @Test
@@ -89,12 +89,12 @@ final class OtherDatabaseTest {
         h
         [redis:children]
         cache
-        [zookeeper]
+        [ZookeeperHosts]
         zk-1 ansible_connection=local
         [etcd_old]
         old ansible_connection=local
         """);
-    assertEquals(List.of("`etcd_old` as old", "`redis`", "`zookeeper` as zk-1"),
+    assertEquals(List.of("`etcd_old` as old", "`redis`", "`ZookeeperHosts` as zk-1"),
         found.stream().map(text -> text.replaceAll(".* has the host in ", "")).toList());
   }
 
