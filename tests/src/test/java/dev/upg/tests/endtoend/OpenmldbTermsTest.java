@@ -74,6 +74,28 @@ class OpenmldbTermsTest {
     }
   }
 
+  /** The SQL client can't log in without that tablet. */
+  @Test
+  void theLeaderOfTheUsersIsRepairedWithoutAFailover() throws Exception {
+    try (var run = new OpenmldbRun(Map.of(), "auto-failover-off")) {
+      run.cluster().crash("tablet-1");
+      run.assertRestored(run.cluster().run("restart.upg", TABLETS, event -> false, "tablet-1"));
+    }
+  }
+
+  @Test
+  void aSecondFaultHidesNothingAndALimitDoesNotPreventTheCure() throws Exception {
+    try (var run = new OpenmldbRun(Map.of())) {
+      var cluster = run.cluster();
+      reloadWithVendorTool(run);
+      cluster.crash("tablet-3");
+      cluster.sleep(Duration.ofSeconds(15));
+      assertFails(cluster.run(write(GROUPS + "let found = cluster.problems()\nrequire found.is_empty() else found.join(\" \")\n"), Map.of()),
+          "followers reject the term of tablet-2");
+      run.assertRestored(cluster.run("restart.upg", TABLETS, event -> false, "tablet-3"));
+    }
+  }
+
   @Test
   void aCureThatIsKilledIsResumedAndSurvivesAFailover() throws Exception {
     try (var run = new OpenmldbRun(Map.of())) {

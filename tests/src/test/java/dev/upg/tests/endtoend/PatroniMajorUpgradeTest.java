@@ -147,6 +147,22 @@ final class PatroniMajorUpgradeTest {
   }
 
   @Test
+  void aStandbyThatWasPromotedInThePauseKeepsItsWrites() throws Exception {
+    try (var major = new MajorUpgrade(folder)) {
+      assertTrue(major.kill(major.upgrade(), at("/restart")));
+      major.shell("pg-2", """
+          $AS_USER postgresql-14/bin/pg_ctl start -s -D data -l data/by-hand.log
+          $AS_USER postgresql-14/bin/pg_ctl promote -s -D data""");
+      major.sql("CREATE TABLE since AS SELECT 1 AS n");
+      assertSays(major.expect(3, RESUME), "PostgreSQL 14 has been a primary on pg-2");
+      major.expect(0, ROLLBACK);
+      major.assertOnlyOn(OLD);
+      assertEquals("1", major.sql("SELECT n FROM since"));
+      major.assertNoWriteIsLost();
+    }
+  }
+
+  @Test
   void aResumeFinishesAfterAKillAtEveryChange() throws Exception {
     try (var major = new MajorUpgrade(folder)) {
       for (var first : List.of(major.upgrade(), major.run("major-finalize"))) {

@@ -59,7 +59,8 @@ final class OtherDatabaseTest {
     start("a/openmldb", "--role=sql_client");
     start("a/python3", "/usr/bin/patronictl");
     assertEquals(List.of(),
-        check("[etcd:children]\netcd_main\n[KafkaConnect]\nh\n[server]\nh\n[replica]\nh\n[redis]\nfar ansible_port=2\n"));
+        check(
+            "[etcd:children]\netcd_main\n[KafkaConnect]\nh\n[server]\nh\n[replica]\nh\n[redis]\nfar ansible_port=2\n"));
   }
 
   @Test
@@ -109,7 +110,7 @@ final class OtherDatabaseTest {
 
   @Test
   void hiddenProcessesAreNoAnswer() throws IOException {
-    var failure = play("", CHECK, real -> new PreludeConnector(real, "grep() { return 2; }\n", "cd() {")).toString();
+    var failure = play("", CHECK, real -> new PreludeConnector(real, "xargs() { return 2; }\n", "cd() {")).toString();
     assertTrue(failure.contains("can't see all processes on h"), failure);
   }
 

@@ -2,6 +2,7 @@ package dev.upg.clusters.openmldb.client;
 
 import dev.upg.clusters.openmldb.model.Health;
 import dev.upg.clusters.openmldb.model.OpenmldbModel;
+import dev.upg.clusters.openmldb.model.Partition;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ record SqlClient(OpenmldbModel model, Site site) {
   private static final int PREVIEW = 100;
 
   String run(Invocation call) {
-    if (!Client.trouble(call, model, site).isEmpty() || model.leader().isEmpty()) {
+    if (!Client.trouble(call, model, site).isEmpty() || model.leader().isEmpty() || !canLogIn()) {
       return "ERROR: Failed to connect to db\n";
     }
     var text = new StringBuilder(call.build().isAtLeast("0.8.4") ? brokenTables() : "");
@@ -20,6 +21,13 @@ record SqlClient(OpenmldbModel model, Site site) {
       text.append(run(statement, call));
     }
     return text.toString();
+  }
+
+  /** The client reads the table of users from its leader, if that table exists. */
+  private boolean canLogIn() {
+    return model.tables().stream().filter(table -> table.isInternal() && table.name().equals("USER"))
+        .allMatch(table -> table.partition(0).flatMap(Partition::leader).flatMap(one -> model.tablet(one.endpoint()))
+            .filter(tablet -> tablet.component().serves()).isPresent());
   }
 
   private static List<String> statements(String input) {
