@@ -3,6 +3,7 @@
 
 update=(--set update_os=true --set ca=ca.pem)
 export JOB=restart
+echo 'password: api-secret' > values.yml
 on m3 systemctl stop etcd
 on m1 systemd-run --quiet --unit reports --service-type oneshot --no-block sleep infinity
 

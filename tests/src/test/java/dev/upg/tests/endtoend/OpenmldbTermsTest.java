@@ -90,7 +90,10 @@ class OpenmldbTermsTest {
       reloadWithVendorTool(run);
       cluster.crash("tablet-3");
       cluster.sleep(Duration.ofSeconds(15));
-      assertFails(cluster.run(write(GROUPS + "let found = cluster.problems()\nrequire found.is_empty() else found.join(\" \")\n"), Map.of()),
+      assertFails(
+          cluster.run(
+              write(GROUPS + "let found = cluster.problems()\nrequire found.is_empty() else found.join(\" \")\n"),
+              Map.of()),
           "followers reject the term of tablet-2");
       run.assertRestored(cluster.run("restart.upg", TABLETS, event -> false, "tablet-3"));
     }

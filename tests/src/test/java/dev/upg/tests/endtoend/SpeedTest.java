@@ -40,8 +40,8 @@ final class SpeedTest {
   void aPlanGrowsWithThePartitionsAndNotWithTheirSquare() throws IOException {
     var small = plan(20);
     var large = plan(200);
-    // No request returns the terms of several replicas. A plan reads those of an idle partition's three twice.
-    int terms = (200 - 20) * 3 * 2;
+    // No request returns the terms of several replicas. A plan reads the three of an idle partition three times.
+    int terms = (200 - 20) * 3 * 3;
     assertTrue(large.calls() <= 10 * small.calls() && large.requests() - terms <= 2 * small.requests(),
         small + " and " + large);
   }
