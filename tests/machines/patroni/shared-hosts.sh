@@ -4,6 +4,7 @@
 update=(--set update_os=true --set ca=ca.pem)
 export JOB=restart
 echo 'password: api-secret' > values.yml
+for node in m1 m2 m3; do on "$node" apt-mark hold libpq5 postgresql-client-15 postgresql-15; done
 on m3 systemctl stop etcd
 on m1 systemd-run --quiet --unit reports --service-type oneshot --no-block sleep infinity
 
