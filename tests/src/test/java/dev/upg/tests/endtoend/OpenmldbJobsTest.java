@@ -148,7 +148,7 @@ class OpenmldbJobsTest {
 
       assertFails(upgrade(cluster, "step .*install_title.*", "", "apiserver-1"),
           "was started: expected version 0.9.2, found 0.8.5");
-      assertFails(upgrade(cluster, "step \"start\".*", "", "nameserver-2"), "nameserver on nameserver-2 exited");
+      assertFails(upgrade(cluster, "step \"start\".*", "", "nameserver-2"), "nameserver on nameserver-2 has exited");
       assertTrue(cluster.component("nameserver-1").running());
       assertEquals(Duration.ZERO, cluster.withoutLeader());
     }
