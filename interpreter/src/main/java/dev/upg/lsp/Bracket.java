@@ -209,6 +209,12 @@ final class Bracket {
     return kind == Kind.FILE || kind == Kind.BLOCK || kind == Kind.SCOPE;
   }
 
+  /** In a call of a {@code with} statement, before that call's {@code foreach}. */
+  boolean isInScopeCall() {
+    return holdsStatements() && head().equals("with") && item.reversed().stream().map(Lexeme::text)
+        .takeWhile(text -> !text.equals(",")).noneMatch("foreach"::equals);
+  }
+
   boolean isAtLineStart() {
     return atLineStart;
   }

@@ -277,7 +277,7 @@ final class Completions {
   }
 
   private boolean needsScope() {
-    return bracket.holdsStatements() && bracket.head().equals("with");
+    return bracket.isInScopeCall();
   }
 
   private static Type expected(Cursor.Repaired repaired) {

@@ -8,6 +8,7 @@ import dev.upg.language.tree.Node;
 import dev.upg.language.tree.SourceUnit;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +23,7 @@ final class Cursor {
   static final String PLACEHOLDER = "_cursor_";
   private static final Set<String> STARTS_STATEMENT = Set.of("let", "foreach", "wait", "require", "ensure", "say",
       "return");
+  private static final Set<String> ENDS_SCOPE_CALL = Set.of(",", "{", "}");
   private static final String PLAIN_HEADER = "if x";
 
   private final Document document;
@@ -95,12 +97,19 @@ final class Cursor {
   /** @param word replaces the prefix */
   Repaired repair(String word) {
     var text = new StringBuilder(document.source().text().substring(0, prefix.start())).append(word);
-    if (bracket().holdsStatements() && bracket().head().equals("with")) {
+    if (bracket().isInScopeCall()) {
       text.append("()");
     } else if (bracket().kind() == Bracket.Kind.MAP && !bracket().has(":")) {
       text.append(": 0");
     }
-    brackets.forEach(bracket -> text.append(bracket.ending()));
+    int depth = 0;
+    for (var open : brackets) {
+      if (open.isInScopeCall() && open.needsBlock()) {
+        text.append(laterForeach(depth));
+      }
+      text.append(open.ending());
+      depth++;
+    }
     var unit = parse(text);
     // If the header of an enclosing block is broken too, the parser drops the block. Then each header is replaced in turn.
     for (var outer : brackets().subList(1, brackets.size())) {
@@ -115,6 +124,37 @@ final class Cursor {
       }
     }
     return new Repaired(document.index(withLaterDeclarations(unit)), expressions(unit));
+  }
+
+  /**
+   * The {@code foreach} that follows the scope call at the cursor, or nothing. It declares a variable for the text before it.
+   *
+   * @param openBrackets how many brackets of the call are open at the cursor
+   */
+  private String laterForeach(int openBrackets) {
+    var source = document.source();
+    var clause = new ArrayList<Lexeme>();
+    int depth = openBrackets;
+    for (var next : Lexeme.of(source, source.text().length())) {
+      if (next.span().start() < prefix.end()) {
+        continue;
+      }
+      if (depth == 0 && (next.kind() == Lexeme.Kind.NEWLINE || ENDS_SCOPE_CALL.contains(next.text()))) {
+        break;
+      }
+      if (!clause.isEmpty() || depth == 0 && next.text().equals("foreach")) {
+        clause.add(next);
+      }
+      if (next.kind() == Lexeme.Kind.OPEN) {
+        depth++;
+      } else if (next.kind() == Lexeme.Kind.CLOSE) {
+        depth--;
+      }
+    }
+    boolean hasList = clause.size() > List.of("foreach", "name", "in").size();
+    return hasList && depth == 0
+        ? " " + source.text().substring(clause.getFirst().span().start(), clause.getLast().span().end())
+        : "";
   }
 
   private SourceUnit parse(CharSequence text) {
