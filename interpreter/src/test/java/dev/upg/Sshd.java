@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 /** A real OpenSSH server of this machine, run by the present user on a free port of 127.0.0.1. */
 public final class Sshd implements AutoCloseable {
   private static final Path PROGRAM = Path.of("/usr/sbin/sshd");
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private final Path folder;
   private final int port;

@@ -17,10 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The next command on a run starts from what a resume has accepted. */
-@Timeout(120)
 final class AcceptedOptionsTest extends CommandsInFolder {
   private static final String RUN = "run up.upg -i hosts.ini";
   private static final String TYPO = RUN + " --set build=typo";

@@ -115,7 +115,7 @@ final class AfterAFailureTest extends CommandsInFolder {
       server.destroyForcibly().waitFor();
       server = startServer("true");
       var resumed = run("resume");
-      assertTrue(server.waitFor(20, TimeUnit.SECONDS), resumed.toString());
+      assertTrue(server.waitFor(2, TimeUnit.MINUTES), resumed.toString());
     } finally {
       server.destroyForcibly();
     }

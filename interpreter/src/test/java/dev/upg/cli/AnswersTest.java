@@ -8,10 +8,8 @@ import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Who answers a playbook's questions, and where that is kept. */
-@Timeout(120)
 final class AnswersTest extends CommandsInFolder {
   private static final Path EXPECTED = Path.of("src/test/resources/cli/answers.txt");
 

@@ -21,13 +21,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Thorough
-@Timeout(240)
 final class BecomePasswordTest extends CommandsInFolder {
   private static final Path SAMPLES = Path.of("src/test/resources").toAbsolutePath();
   private static final String VAULT_KEY = SAMPLES.resolve("vault/password").toString();

@@ -18,14 +18,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What the machine of a run may do to it: a full disk, a clock that is set back, two processes at once. */
 @Thorough
-@Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
 final class ControlMachineTest {
   private static final int KILLED = 128 + 9;

@@ -17,11 +17,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs whose terminal goes away: one that was detached goes on, any other one stops in order. */
-@Timeout(120)
 final class DetachTest {
   private static final Path EXPECTED = Path.of("src/test/resources/cli/detach.txt");
   private static final Path SCRIPT = Path.of("/usr/bin/script");

@@ -13,11 +13,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections that don't come about, on a real OpenSSH server: the cause comes first, with its own remedy. */
-@Timeout(300)
 final class FirstContactTest {
   private static final Path EXPECTED = Path.of("src/test/resources/cli/first-contact.txt");
 

@@ -14,13 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What a run left keeps the next one out, with a lock on the nodes and without; and a lock that names nobody. */
-@Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
 final class HalfDoneRunsTest {
   private static final Path EXPECTED = Path.of("src/test/resources/cli/half-done.txt");

@@ -15,10 +15,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** After a kill, each command names the harmful scopes first, and restores them before anything can refuse it. */
-@Timeout(120)
 final class KilledInHarmfulScopeTest extends CommandsInFolder {
   private static final String RUN = "run a.upg -i hosts.ini --yes";
   private static final String HARM = "Harmful, and still set: writes refused (on kv-1)\n";

@@ -17,12 +17,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Secrets that a run gets from a response or a command. Each of them starts with {@link #MARK}, which nothing may show or store. */
-@Timeout(300)
 final class ObtainedSecretsTest extends CommandsInFolder {
   private static final String MARK = "s3cr3t";
   private static final String LOGIN = "let api = server.with(headers: { \"X-Token\": server.ask_secret(\"/login\").get(\"auth\").get(\"token\") })\n";

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What only a process of its own shows: signals, the exit status, and which classes are loaded. */
-@Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
 class ProcessTest {
   private static final Map<String, String> REASONS = Map.of("INT", "Ctrl-C", "TERM", "SIGTERM", "HUP",

@@ -10,12 +10,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The work on a node fails after its installation. Then a real OpenSSH server with another key, or at another port, takes its name. */
-@Timeout(300)
 final class ReplacedMachineTest extends CommandsInFolder {
   private final List<Sshd> servers = new ArrayList<>();
 

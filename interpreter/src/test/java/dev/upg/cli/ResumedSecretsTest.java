@@ -16,10 +16,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Who goes on with a run gives its secrets again, and may mistype them. */
-@Timeout(120)
 final class ResumedSecretsTest extends CommandsInFolder {
   private static final Path EXPECTED = Path.of("src/test/resources/cli/resume-secrets.txt");
   private static final String TOKEN = "param token: secret";

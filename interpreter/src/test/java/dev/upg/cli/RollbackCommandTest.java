@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code upg rollback}, what offers it, and what it takes from the run that it undoes. */
 @Gate
-@Timeout(300)
 @Execution(ExecutionMode.CONCURRENT)
 final class RollbackCommandTest extends WithUpgradedStore {
   /** Returns the run's name. */

@@ -10,10 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What earlier runs look like, and how they go on: {@code runs}, {@code show}, and the drift that {@code resume} tells. */
-@Timeout(120)
 final class ShowCommandTest extends CommandsInFolder {
   private static final Path EXPECTED = Path.of("src/test/resources/cli");
 

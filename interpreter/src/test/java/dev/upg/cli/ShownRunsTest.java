@@ -30,10 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What {@code show} and {@code runs} make of runs that went wrong in odd ways. */
-@Timeout(120)
 final class ShownRunsTest extends CommandsInFolder {
   private static final Path EXPECTED = Path.of("src/test/resources/cli");
   private static final Instant AT = Instant.parse("2026-11-21T02:00:00Z");

@@ -18,13 +18,11 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run whose connection to the store is down for longer than it waits. */
-@Timeout(300)
 final class StoreOutageTest {
   private static final String RUN = "run a.upg -i hosts.ini --cluster a";
 

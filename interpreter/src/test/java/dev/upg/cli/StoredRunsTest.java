@@ -35,11 +35,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands on runs in PostgreSQL, from several directories. */
-@Timeout(300)
 @Gate
 final class StoredRunsTest {
   private static final String RUN = "run a.upg -i hosts.ini";

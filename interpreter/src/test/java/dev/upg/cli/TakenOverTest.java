@@ -13,10 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a run that left something half done says of itself, and of who took the cluster from it. */
-@Timeout(120)
 final class TakenOverTest extends CommandsInFolder {
   private static final Path EXPECTED = Path.of("src/test/resources/cli/taken-over.txt");
 

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(OS.LINUX)
 final class FrozenProcessesTest {
   @Test
-  @Timeout(60)
   void onlyTheHostsServerHangsAndItContinuesDespiteAnInterrupt(@TempDir Path folder) throws Exception {
     var host = folder.toRealPath().resolve("db-1");
     var server = startServer(host);

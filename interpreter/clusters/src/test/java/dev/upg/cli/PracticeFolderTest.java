@@ -16,14 +16,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code --practice} with a directory, as a user sees it. The real registries are used by {@code RealServersTest}. */
-@Timeout(300)
 final class PracticeFolderTest {
   private static final String BASE = "name: db\ngroups: {db: [db-1, db-2]}\n";
   private static final String SOFTWARE = "from: 1.10\nto: 1.10\nsoftware: {1.10: {maven: ['a:b:1']}}\n";

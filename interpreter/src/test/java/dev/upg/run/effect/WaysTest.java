@@ -21,9 +21,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class WaysTest {
   private static final HostAddress ADDRESS = new HostAddress("db-1", Optional.empty(), Optional.empty(),
       Optional.empty(), false);

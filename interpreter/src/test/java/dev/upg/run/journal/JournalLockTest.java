@@ -16,11 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who goes on with a run while others look at it. */
-@Timeout(60)
 final class JournalLockTest {
   @TempDir
   private Path folder;

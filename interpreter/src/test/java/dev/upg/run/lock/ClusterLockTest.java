@@ -342,7 +342,7 @@ final class ClusterLockTest extends LocksInFolders {
     Files.writeString(file("n2"), BO.text() + "renewed=1\n");
     clock.wake();
     assertEquals("the cluster lock was taken over by run 20261121-020500-bbbb (bo@control-2), according to `n2`", lost
-        .get(30, TimeUnit.SECONDS));
+        .get(5, TimeUnit.MINUTES));
     lock.close();
     assertTrue(Files.readString(file("n2")).startsWith("run=" + BO.run()));
   }

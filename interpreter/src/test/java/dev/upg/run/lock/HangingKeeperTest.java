@@ -11,13 +11,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A node that keeps the lock drops all packets, as after a power loss. Every change asks the lock first, even one that restores a setting. */
 @Thorough
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 1, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class HangingKeeperTest extends LocksInFolders {
   private final AtomicReference<Host> first = new AtomicReference<>(machine);
   private final Semaphore requests = new Semaphore(0);

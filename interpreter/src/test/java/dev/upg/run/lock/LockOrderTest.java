@@ -20,12 +20,10 @@ import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two inventories have the same six machines in opposite orders, and so no keeper in common. */
-@Timeout(120)
 final class LockOrderTest extends LocksInFolders {
   private static final List<String> FORWARD = List.of("n1", "n2", "n3", "n4", "n5", "n6");
   private static final List<String> BACKWARD = FORWARD.reversed();

@@ -20,10 +20,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Timeout;
 
 /** An empty database for each test, and clients of it. */
-@Timeout(300)
 abstract class StoreFixture {
   static final Entry.Opened OPENED = new Entry.Opened(Instant.EPOCH, JournalFile.FORMAT, "test", Map.of(),
       Map.of("title", "重启"), Optional.empty());

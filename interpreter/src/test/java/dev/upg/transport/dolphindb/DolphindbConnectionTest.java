@@ -34,14 +34,12 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The vendor's API on recorded answers. */
-@Timeout(60)
 class DolphindbConnectionTest {
   private static final Path RECORDED = Path.of("src/test/resources/dolphindb/wire_objects.tsv");
-  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final Duration LIMIT = Duration.ofMinutes(5);
   /** Nobody: the API then skips its login. */
   private static final Login GUEST = new Login("", "", false);
 

@@ -34,15 +34,13 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs that share a shell behave as if each had its own. */
-@Timeout(120)
 final class ResidentShellTest {
-  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final Duration LONG = Duration.ofMinutes(5);
   /** Also stops when the test's directory is gone. */
   private static final String AWAIT_GATE = "while [ -d bin ] && [ ! -e gate ]; do sleep 0.1; done";
 

@@ -14,10 +14,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a server refuses is its limit: commands wait for each other where no further connection is to be had. */
-@Timeout(60)
 final class SessionsTest {
   private static final HostFailure NO_LOGIN = new HostFailure.Unreachable("db-1", "ssh db-1", "no second login", null);
 

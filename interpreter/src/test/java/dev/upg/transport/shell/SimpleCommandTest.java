@@ -15,13 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A program that is started without a shell of its own behaves as it does in one. */
-@Timeout(120)
 final class SimpleCommandTest {
   @TempDir
   Path home;

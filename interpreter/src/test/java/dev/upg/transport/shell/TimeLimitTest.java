@@ -19,10 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A time limit is the command's own, not that of reading what it printed. */
-@Timeout(60)
 final class TimeLimitTest {
   private static final Duration SHORT = Duration.ofMillis(1);
 

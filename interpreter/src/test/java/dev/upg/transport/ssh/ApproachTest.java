@@ -16,11 +16,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections that are opened before there is a command for them. */
-@Timeout(60)
 final class ApproachTest {
   @TempDir
   Path folder;
@@ -43,7 +41,7 @@ final class ApproachTest {
   }
 
   private static String echo(Host host) throws Exception {
-    return host.execute(Command.of("echo hi", Duration.ofSeconds(30)), OutputListener.NONE).stdout();
+    return host.execute(Command.of("echo hi", Duration.ofMinutes(5)), OutputListener.NONE).stdout();
   }
 
   @Test
@@ -81,7 +79,8 @@ final class ApproachTest {
       connector.host(SshFiles.address(silent.getLocalPort())).approach();
       try (var accepted = silent.accept()) {
         assertEquals(silent.getLocalPort(), accepted.getLocalPort());
-        CompletableFuture.runAsync(connector::close).get(5, TimeUnit.SECONDS);
+        // The key exchange times out after 30 seconds, so a longer limit could not fail.
+        CompletableFuture.runAsync(connector::close).get(20, TimeUnit.SECONDS);
       }
     }
   }

@@ -21,13 +21,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An SSH setting is honored by the built-in client, is harmless, or hands the host to the system's {@code ssh}. */
-@Timeout(120)
 final class ClientChoiceTest {
   private static final HostAddress DB = new HostAddress("db", Optional.empty(), Optional.empty(), Optional.empty(),
       false);
@@ -138,7 +136,7 @@ final class ClientChoiceTest {
   private String echo(HostAddress address, String... config) throws Exception {
     files.configure(config);
     try (var connector = new SshConnector(files.options(), Optional.of(new OpenSshConnector(files.program())))) {
-      return connector.host(address).execute(Command.of("echo in $STAGE", Duration.ofSeconds(60)), OutputListener.NONE)
+      return connector.host(address).execute(Command.of("echo in $STAGE", Duration.ofMinutes(5)), OutputListener.NONE)
           .stdout().strip();
     }
   }

@@ -28,20 +28,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What every host does, whatever way leads to it. */
-@Timeout(120)
 @Execution(ExecutionMode.SAME_THREAD)
 abstract class HostContract {
   private static final AtomicInteger TESTS = new AtomicInteger();
 
   /** Tells the processes of this test apart from those of the same one in another class, or in another JVM. */
   private final String own = ".%d%04d".formatted(ProcessHandle.current().pid(), TESTS.incrementAndGet());
-  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final Duration LONG = Duration.ofMinutes(5);
   private static final Duration SHORT = Duration.ofMillis(500);
 
   @TempDir

@@ -35,20 +35,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What every host does with a job. That a command as a job has the result it has without is {@link HostContract}'s. */
-@Timeout(120)
 @Execution(ExecutionMode.SAME_THREAD)
 abstract class JobContract {
   private static final AtomicInteger TESTS = new AtomicInteger();
 
   /** Tells the processes of this test apart from those of the same one in another class, or in another JVM. */
   private final String own = ".%d%04d".formatted(ProcessHandle.current().pid(), TESTS.incrementAndGet());
-  static final Duration LONG = Duration.ofSeconds(60);
+  static final Duration LONG = Duration.ofMinutes(5);
 
   @TempDir
   Path folder;

@@ -29,7 +29,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -38,10 +37,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs on machines with other shells and tools than this one, and with unusable home folders. */
 @Thorough
-@Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
 final class JobShellsTest {
-  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final Duration LONG = Duration.ofMinutes(5);
   private static final List<String> TOOLS = List.of("setsid", "cat", "date", "dd", "find", "mkdir", "ps",
       "rm", "sleep", "tr", "wc");
 

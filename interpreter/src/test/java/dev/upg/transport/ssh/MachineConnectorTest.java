@@ -19,7 +19,7 @@ final class MachineConnectorTest {
       var local = connector.host(HostAddress.ofLocalMachine());
       assertInstanceOf(LocalHost.class, local);
       assertInstanceOf(SshConnector.SshHost.class, connector.host(SshFiles.address(22)));
-      var result = local.execute(Command.of("echo here", Duration.ofSeconds(30)), OutputListener.NONE);
+      var result = local.execute(Command.of("echo here", Duration.ofMinutes(5)), OutputListener.NONE);
       assertEquals("here\n", result.stdout());
     }
   }

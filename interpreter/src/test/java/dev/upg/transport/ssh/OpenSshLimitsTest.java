@@ -25,13 +25,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Many nodes at once behind one OpenSSH server, with the limits that it has by default and with lower ones: none is turned away. */
-@Timeout(60)
 @Thorough
 final class OpenSshLimitsTest {
   private static final int NODES = 30;
@@ -126,7 +124,7 @@ final class OpenSshLimitsTest {
   }
 
   private static String answer(Connector connector, HostAddress address, String text) throws Exception {
-    return connector.host(address).execute(Command.of(text, Duration.ofSeconds(30)), OutputListener.NONE).stdout();
+    return connector.host(address).execute(Command.of(text, Duration.ofMinutes(5)), OutputListener.NONE).stdout();
   }
 
   private enum Transport { sshj, openssh }

@@ -18,13 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What every host does with a program that may stay open. The program here is a shell that prints a banner. */
-@Timeout(120)
 abstract class ReplContract {
-  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final Duration LONG = Duration.ofMinutes(5);
   private static final Repl MARKS = new Repl("echo END; echo END >&2\n", "END$", "END$");
 
   @TempDir

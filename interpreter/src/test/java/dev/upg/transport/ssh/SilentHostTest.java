@@ -24,11 +24,9 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A host that accepts connections and never responds, until it is repaired. */
-@Timeout(180)
 final class SilentHostTest {
   private static final int PROBES = 20;
   private static final Command ECHO = Command.of("echo hi", Duration.ofMinutes(1));

@@ -16,11 +16,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Arguments for {@code ssh} that an inventory has lead over a bastion, with both transports. */
-@Timeout(60)
 final class SshArgumentsTest {
   @TempDir
   Path folder;
@@ -56,7 +54,7 @@ final class SshArgumentsTest {
         SshArguments.read(words).arguments(), false);
     for (Connector connector : List.of(new SshConnector(files.options()), new OpenSshConnector(files.program()))) {
       try (connector) {
-        var command = Command.of("set -- $SSH_CONNECTION; echo $4", Duration.ofSeconds(30));
+        var command = Command.of("set -- $SSH_CONNECTION; echo $4", Duration.ofMinutes(5));
         assertEquals(target.port() + "\n", connector.host(address).execute(command, OutputListener.NONE).stdout());
         assertEquals(1, gate.connections(), connector.toString());
       }

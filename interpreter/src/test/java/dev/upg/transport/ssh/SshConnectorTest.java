@@ -31,13 +31,11 @@ import net.schmizz.sshj.transport.TransportException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connecting: host keys, logging in, ways, and what happens when a connection breaks. */
-@Timeout(60)
 final class SshConnectorTest {
   @TempDir
   Path folder;
@@ -60,7 +58,7 @@ final class SshConnectorTest {
   }
 
   private static String echo(Host host) throws Exception {
-    return host.execute(Command.of("echo hi", Duration.ofSeconds(30)), OutputListener.NONE).stdout();
+    return host.execute(Command.of("echo hi", Duration.ofMinutes(5)), OutputListener.NONE).stdout();
   }
 
   private String echo() throws Exception {

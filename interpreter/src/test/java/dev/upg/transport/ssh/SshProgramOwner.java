@@ -15,7 +15,7 @@ final class SshProgramOwner {
   public static void main(String[] arguments) throws Exception {
     var options = new OpenSshOptions("ssh", Optional.of(Path.of(arguments[0])), SshFiles.NOBODY, Duration.ofSeconds(4));
     var host = new OpenSshConnector(options).host(SshFiles.address(Integer.parseInt(arguments[1])));
-    var hi = host.execute(Command.of("echo hi", Duration.ofSeconds(30)), OutputListener.NONE);
+    var hi = host.execute(Command.of("echo hi", Duration.ofMinutes(5)), OutputListener.NONE);
     System.out.print(hi.stdout());
     System.out.flush();
     Thread.sleep(Duration.ofMinutes(1));

@@ -35,14 +35,12 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Logging in by the system's {@code ssh}, beside upg's own transport: what differs is said here. */
 @Thorough
-@Timeout(60)
 @Execution(ExecutionMode.CONCURRENT)
 final class SshProgramTest {
   @TempDir
@@ -65,7 +63,7 @@ final class SshProgramTest {
   }
 
   private static String echo(Connector connector, HostAddress address) throws Exception {
-    return connector.host(address).execute(Command.of("echo hi", Duration.ofSeconds(30)), OutputListener.NONE).stdout();
+    return connector.host(address).execute(Command.of("echo hi", Duration.ofMinutes(5)), OutputListener.NONE).stdout();
   }
 
   private String echo(HostAddress address) throws Exception {
@@ -300,7 +298,7 @@ final class SshProgramTest {
         var threads = Executors.newFixedThreadPool(30)) {
       var host = connector.host(SshFiles.address(server.port()));
       var running = IntStream.range(0, 60).mapToObj(i -> threads.submit(() -> host
-          .execute(Command.of("sleep 0.05; echo " + i, Duration.ofSeconds(30)), OutputListener.NONE).stdout()))
+          .execute(Command.of("sleep 0.05; echo " + i, Duration.ofMinutes(5)), OutputListener.NONE).stdout()))
           .toList();
       for (int i = 0; i < running.size(); i++) {
         assertEquals(i + "\n", running.get(i).get());

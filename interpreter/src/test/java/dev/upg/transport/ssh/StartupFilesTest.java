@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -26,10 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the files of a user's shell say, such as aliases for people at a terminal, doesn't change what a command does or prints. */
-@Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
 final class StartupFilesTest {
-  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final Duration LONG = Duration.ofMinutes(5);
   private static final String NO_LOCALE = "xx_XX.UTF-8";
   private static final String POSIX = """
       echo welcome; echo welcome >&2

@@ -15,11 +15,13 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Drehearse='--points all'} overrides their options. {@code -Dseed=N} picks the points, and
  * {@code -Dturn=N} replaces the lines with that turn of the {@link Rotation}.
  */
+@Timeout(value = 2, unit = TimeUnit.HOURS)
 final class RehearsalsTest {
   private static final int POINTS_PER_TURN = 3;
   /** The gate has time only for these. The models' other playbooks mostly import their steps. */

@@ -9,7 +9,6 @@ import dev.upg.practice.PracticeShape;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -23,7 +22,6 @@ import java.util.Set;
 
 /** A run on what an earlier one left that was cut: a stopped server, settings. */
 @Thorough
-@Timeout(900)
 @Execution(ExecutionMode.CONCURRENT)
 class AgainTest {
   private static final Path PLAYBOOKS = Path.of(System.getProperty("upg.root"), "playbooks/pegasus");

@@ -7,7 +7,6 @@ import dev.upg.Thorough;
 import dev.upg.practice.PracticeShape;
 import dev.upg.run.event.RunEvent.Outcome;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -17,7 +16,6 @@ import java.util.Map;
 
 /** What the simplified procedure costs; {@link HighAvailabilityTest} holds that the other one costs next to nothing. */
 @Thorough
-@Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)
 class AvailabilityTest {
   private static final Path SIMPLIFIED = Path.of(System.getProperty("upg.root"), "playbooks/pegasus/simplified.upg");

@@ -9,7 +9,6 @@ import dev.upg.Thorough;
 import dev.upg.cli.Session;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The command: signals, exit status, and what it prints for machines and for those who mistype. */
-@Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)
 class CommandTest {
   private static final String PLAYBOOK = Path

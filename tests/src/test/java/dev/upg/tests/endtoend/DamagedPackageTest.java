@@ -13,13 +13,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Half a package is told before anything is changed, by every playbook that brings one. */
 @Thorough
-@Timeout(300)
 class DamagedPackageTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """

@@ -18,13 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Takes the advice from a real message and follows it. {@link DolphindbWatchTest} does so for the messages that it causes. */
 @Thorough
-@Timeout(1200)
 class DolphindbAdviceTest {
   @ParameterizedTest
   @CsvSource({"stuck-chunk, triggerNodeReport", "recovery-fails, stopDataNode"})

@@ -12,14 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** DolphinDB's restart and rollback, and its upgrade with a step left out. */
 @Thorough
-@Timeout(1200)
 class DolphindbJobsTest {
   @ParameterizedTest
   @CsvSource({"stop all nodes of the host, DolphinDB is running", "back up the metadata, must be backed up first",

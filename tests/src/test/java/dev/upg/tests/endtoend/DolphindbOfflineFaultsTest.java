@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent.Outcome;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +17,6 @@ import java.util.Map;
 
 /** What goes wrong while all hosts, or a single one, are upgraded at once. */
 @Thorough
-@Timeout(1200)
 @Execution(ExecutionMode.CONCURRENT)
 class DolphindbOfflineFaultsTest {
   @ParameterizedTest

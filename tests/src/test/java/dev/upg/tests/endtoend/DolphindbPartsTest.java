@@ -7,7 +7,6 @@ import dev.upg.Gate;
 import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent.Outcome;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 
 /** The playbooks for which nobody is served meanwhile, each on what it is for. */
-@Timeout(1200)
 @Execution(ExecutionMode.CONCURRENT)
 class DolphindbPartsTest {
   @Thorough

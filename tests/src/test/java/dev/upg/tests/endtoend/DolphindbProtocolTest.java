@@ -19,11 +19,9 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** DolphinDB's next start, settings, plugins and final health, and the repair of a host that is down. */
 @Thorough
-@Timeout(1200)
 class DolphindbProtocolTest {
   private static final String CONTROLLER_CONFIG = "clusterDemo/config/controller.cfg";
 

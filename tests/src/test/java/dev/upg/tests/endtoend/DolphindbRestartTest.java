@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent.Outcome;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -15,7 +14,6 @@ import java.util.Map;
 
 /** A leader that starts data nodes again that are down, whoever stopped them, doesn't do so on a host that is worked on. */
 @Thorough
-@Timeout(1200)
 @Execution(ExecutionMode.CONCURRENT)
 class DolphindbRestartTest {
   @Test

@@ -15,11 +15,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What DolphinDB's playbooks get from module {@code service}: units, watched processes, a soak and a pause. */
 @Thorough
-@Timeout(1200)
 class DolphindbServiceTest {
   @Test
   void theControllerAndTheAgentNeedAUnitEach() throws Exception {

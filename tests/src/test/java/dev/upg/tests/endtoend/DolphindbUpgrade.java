@@ -1,5 +1,6 @@
 package dev.upg.tests.endtoend;
 
+import dev.upg.Edit;
 import dev.upg.cases.ListJournal;
 import dev.upg.clusters.dolphindb.DolphindbLayout;
 import dev.upg.clusters.dolphindb.DolphindbPractice;
@@ -74,8 +75,8 @@ final class DolphindbUpgrade implements AutoCloseable {
 
   /** A copy of upgrade.upg without the step of this title. */
   String without(String step) throws IOException {
-    var text = Files.readString(PLAYBOOKS.resolve("upgrade.upg"))
-        .replaceFirst("(?m)^( *)step .*\"" + step + "\"\\)? \\{(.*\\}|(?s:.*?)^\\1\\})\n", "");
+    var text = Edit.first(Files.readString(PLAYBOOKS.resolve("upgrade.upg")),
+        "(?m)^( *)step .*\"" + step + "\"\\)? \\{(.*\\}|(?s:.*?)^\\1\\})\n", "");
     return Files.writeString(home("host-1").resolve("without.upg"), text).toString();
   }
 

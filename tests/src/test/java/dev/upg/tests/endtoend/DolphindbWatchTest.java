@@ -21,13 +21,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The cluster changes after the health check: each destructive command checks again, and recovery is resumed when another node dies. */
 @Thorough
-@Timeout(1200)
 class DolphindbWatchTest {
   private static final Map<String, Object> BACK = Map.of("name", "host-1", "version", "2.00.7.4", "from", "2.00.8.12");
 

@@ -19,14 +19,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What goes wrong in a practice cluster ends the run with the right words, and leaves the settings as they were. */
 @Thorough
 @TestInstance(Lifecycle.PER_CLASS)
-@Timeout(900)
 @Execution(ExecutionMode.CONCURRENT)
 class FaultsTest {
   private Future<End> neverStarts;

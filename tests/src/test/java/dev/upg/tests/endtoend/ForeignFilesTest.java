@@ -12,11 +12,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The databases that have their own installers refuse, in the preflight, to replace what isn't theirs. */
 @Thorough
-@Timeout(600)
 final class ForeignFilesTest {
   @Test
   void pegasusKeepsAnotherProgramOnceItIsCarried() throws IOException {

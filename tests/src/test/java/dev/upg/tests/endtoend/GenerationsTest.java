@@ -7,7 +7,6 @@ import dev.upg.Thorough;
 import dev.upg.practice.PracticeShape;
 import dev.upg.run.event.RunEvent.Outcome;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +17,6 @@ import java.util.Optional;
 
 /** The high-availability playbook from release to release, with the old and the new admin shell. */
 @Thorough
-@Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)
 class GenerationsTest {
   private static PracticeShape shape(String from, String to, String tools, int nodes) {

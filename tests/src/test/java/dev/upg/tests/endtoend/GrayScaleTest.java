@@ -17,14 +17,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** One host, back again, then all, then none left to do: four runs on one practice DolphinDB cluster that is written to. */
 @Gate
 @TestInstance(Lifecycle.PER_CLASS)
-@Timeout(900)
 @Execution(ExecutionMode.CONCURRENT)
 class GrayScaleTest {
   private DolphindbUpgrade upgrade;

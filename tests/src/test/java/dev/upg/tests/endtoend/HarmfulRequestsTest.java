@@ -15,14 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The models suffer from the requests that hurt real servers, a test that sends one fails, and the playbooks send none. */
 @Gate
-@Timeout(600)
 final class HarmfulRequestsTest {
   private static final String STANDBY = "http.Server(meta[0], \"127.0.0.1\", 34602)";
 

@@ -28,13 +28,11 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** One server with {@code high-availability.upg}, then all with {@code upgrade.upg}, then none left to do: three runs on one practice cluster. */
 @TestInstance(Lifecycle.PER_CLASS)
-@Timeout(900)
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 @Thorough

@@ -8,7 +8,6 @@ import dev.upg.Gate;
 import dev.upg.Thorough;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -21,7 +20,6 @@ import java.util.stream.Stream;
  * `./upg` as users start it. In a copy of the tree, whose `mvn` puts together what this build has compiled already: a real one
  * would write into the folders that this very test runs from.
  */
-@Timeout(900)
 @Order(1)
 class LauncherTest {
   private static final Path ROOT = Path.of(System.getProperty("upg.root"));

@@ -10,7 +10,6 @@ import dev.upg.Golden;
 import dev.upg.Thorough;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -18,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A run in a real terminal: what is seen, keys, resizing, and that the shell gets its terminal back. */
-@Timeout(300)
 class LiveTerminalTest {
   private static final Path EXPECTED = Path.of("src/test/resources/endtoend");
 

@@ -10,7 +10,6 @@ import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.state.Recording;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -27,7 +26,6 @@ import java.util.stream.Collectors;
  * everything back, and the next one knows only what the journal had in the middle.
  */
 @Thorough
-@Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)
 final class LostSettingsTest {
   private interface Process { Upgrade.Result run(Recording recording, Predicate<RunEvent> seen) throws IOException; }

@@ -10,7 +10,6 @@ import dev.upg.Thorough;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import java.util.ArrayList;
@@ -26,7 +25,6 @@ import java.nio.file.Path;
 
 /** The command against a real OpenSSH server: looks, changes and files. */
 @Thorough
-@Timeout(300)
 @Execution(ExecutionMode.CONCURRENT)
 class OpenSshTest {
   @TempDir

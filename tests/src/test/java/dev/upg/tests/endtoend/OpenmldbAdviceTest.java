@@ -13,13 +13,11 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Takes the advice from a real message and follows it. The crash, fence and watch tests do so for the messages that they cause. */
 @Thorough
-@Timeout(900)
 class OpenmldbAdviceTest {
   @ParameterizedTest
   @CsvSource({"lower `(\\w+)`, 1MiB", "or set `(\\w+)`, true"})

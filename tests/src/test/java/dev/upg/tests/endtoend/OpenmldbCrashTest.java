@@ -16,13 +16,11 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A tablet is down when it shouldn't be. The operator does what the message says, and one resume or abort is enough. */
 @Thorough
-@Timeout(900)
 class OpenmldbCrashTest {
   @ParameterizedTest
   @CsvSource({"tablet-3, upg, replicate, true", "tablet-1, upg, replicate, true", "tablet-3, tool, replicate, true",

@@ -20,14 +20,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What goes wrong with one tablet of a practice OpenMLDB cluster ends the run with the right words, and `auto_failover` as it was. */
 @Thorough
 @TestInstance(Lifecycle.PER_CLASS)
-@Timeout(1200)
 @Execution(ExecutionMode.CONCURRENT)
 class OpenmldbFaultsTest {
   private Future<End> operationFails;

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -29,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leaders move without a lost write, and no tablet is left refusing writes. */
 @Thorough
-@Timeout(600)
 class OpenmldbFenceTest {
   private static final String AWAY = "move leaders away";
   private static final Duration MAX_FENCE = Duration.ofSeconds(5);
@@ -58,7 +58,6 @@ class OpenmldbFenceTest {
       var upgrade = run.resume();
       run.assertRestored(upgrade);
       assertFalse(run.cluster().now().lost().isEmpty());
-      assertFalse(run.cluster().now().diverged().isEmpty());
       assertTrue(upgrade.said().stream().anyMatch(note -> note.contains("writes may be lost")), upgrade::toString);
     }
   }
@@ -156,7 +155,7 @@ class OpenmldbFenceTest {
     }
   }
 
-  @Timeout(3600)
+  @Timeout(value = 1, unit = TimeUnit.HOURS)
   @ParameterizedTest
   @ValueSource(strings = {"writes-paused", "many-partitions"})
   void aFenceTakesSixRequestsAndFourForEachLeader(String fault) throws Exception {

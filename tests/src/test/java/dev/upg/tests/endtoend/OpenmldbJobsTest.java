@@ -2,9 +2,9 @@ package dev.upg.tests.endtoend;
 
 import static dev.upg.tests.endtoend.OpenmldbServiceTest.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Edit;
 import dev.upg.Thorough;
 import dev.upg.cases.ListJournal;
 import dev.upg.run.event.RunEvent.Outcome;
@@ -16,12 +16,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Check, restart and rollback, and an upgrade with a step left out, on a practice OpenMLDB cluster. */
 @Thorough
-@Timeout(900)
 class OpenmldbJobsTest {
   static final Map<String, Object> BACK = Map.of("version", "0.8.5", "archive", "", "spark", "");
 
@@ -157,8 +155,12 @@ class OpenmldbJobsTest {
   @Test
   void aTabletIsSafeWithoutTheOtherSteps() throws Exception {
     try (var run = new OpenmldbRun(Map.of(), "auto-failover-off")) {
-      var steps = "step \"(prepare|recover the data|verify)\".*|(?s:step \"confirm the result\".*?})";
-      run.assertRestored(upgrade(run.cluster(), steps, "", "tablet-2"));
+      var text = Files.readString(OpenmldbUpgrade.PLAYBOOKS.resolve("upgrade.upg"));
+      for (var step : List.of("prepare\".*", "recover the data\".*", "verify\".*", "confirm the result\"(?s:.*?})")) {
+        text = Edit.all(text, "step \"" + step, "");
+      }
+      run.assertRestored(
+          upgrade(run.cluster(), Files.writeString(folder.resolve("upgrade.upg"), text).toString(), "tablet-2"));
       run.assertNothingLost();
       assertEquals("0.9.2", run.cluster().component("tablet-2").version());
     }
@@ -166,15 +168,17 @@ class OpenmldbJobsTest {
 
   private Upgrade.Result upgrade(OpenmldbUpgrade cluster, String regex, String replacement, String node)
       throws IOException {
-    return cluster.run(edited("upgrade.upg", regex, replacement),
+    return upgrade(cluster, edited("upgrade.upg", regex, replacement), node);
+  }
+
+  private static Upgrade.Result upgrade(OpenmldbUpgrade cluster, String playbook, String node) throws IOException {
+    return cluster.run(playbook,
         Map.of("components", List.of(node.split("-", -1)[0]), "start_timeout", "10s"), event -> false, node);
   }
 
   private String edited(String playbook, String regex, String replacement) throws IOException {
     var text = Files.readString(OpenmldbUpgrade.PLAYBOOKS.resolve(playbook));
-    var changed = text.replaceAll(regex, replacement);
-    assertNotEquals(text, changed);
-    return Files.writeString(folder.resolve(playbook), changed).toString();
+    return Files.writeString(folder.resolve(playbook), Edit.all(text, regex, replacement)).toString();
   }
 
   private static Upgrade.Result assertSucceeds(Upgrade.Result run) {

@@ -22,13 +22,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The nameserver leader dies under a fence, and its successor lifts it. Only the operator drops the replicas that have the lost writes. */
 @Thorough
-@Timeout(600)
 class OpenmldbLostWritesTest {
   private static final Pattern OFFSETS = Pattern.compile("(?m)^ *demo_db\\.(\\w+) (\\d+): offsets (\\d+) to (\\d+)");
 

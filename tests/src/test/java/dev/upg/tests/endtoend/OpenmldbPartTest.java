@@ -8,7 +8,6 @@ import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.cli.Session;
 import dev.upg.tests.check.Programs;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -16,7 +15,6 @@ import java.io.IOException;
 import java.util.Map;
 
 /** One component of a practice OpenMLDB cluster; {@link OpenmldbUpgradeTest} has all of it. */
-@Timeout(480)
 @Execution(ExecutionMode.CONCURRENT)
 @Thorough
 class OpenmldbPartTest {

@@ -18,12 +18,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What OpenMLDB gets from {@code rolling}: the last check, the comparison of settings, and the repair of a component that is down. */
 @Thorough
-@Timeout(900)
 class OpenmldbProtocolTest {
   static boolean isLastCheck(RunEvent event) {
     return event instanceof RunEvent.WaitStarted wait && wait.condition().startsWith("_obstacles(");

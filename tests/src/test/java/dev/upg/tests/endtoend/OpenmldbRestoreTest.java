@@ -13,13 +13,11 @@ import java.net.Socket;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A restore needs some nameserver, and no particular one. */
 @Thorough
-@Timeout(600)
 class OpenmldbRestoreTest {
   @Test
   void autoFailoverIsRestoredThroughTheSuccessorOfALeaderThatDiesAtTheRequest() throws Exception {

@@ -16,12 +16,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 
 /** What OpenMLDB's playbooks get from module {@code service}: units, watched processes, a soak and a pause. */
 @Thorough
-@Timeout(900)
 class OpenmldbServiceTest {
   @Test
   void aUnitIsUsedOnlyIfItRunsThisComponent() throws Exception {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Edit;
 import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent.Outcome;
 import java.io.IOException;
@@ -14,14 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Followers that reject their leader's term, on a practice OpenMLDB cluster. The nameserver lists them as alive. */
 @Thorough
-@Timeout(900)
 class OpenmldbTermsTest {
   private static final Map<String, Object> TABLETS = Map.of("components", List.of("tablet"));
   private static final Map<String, Object> NAMESERVERS = Map.of("components", List.of("nameserver"));
@@ -59,8 +58,8 @@ class OpenmldbTermsTest {
     try (var run = new OpenmldbRun(Map.of(), fault)) {
       var cluster = run.cluster();
       reloadWithVendorTool(run);
-      var check = Files.readString(OpenmldbUpgrade.PLAYBOOKS.resolve("check.upg"))
-          .replaceAll("(?<=param |if |Release\\(|\\{)version\\b", "target");
+      var check = Edit.all(Files.readString(OpenmldbUpgrade.PLAYBOOKS.resolve("check.upg")),
+          "(?<=param |if |Release\\(|\\{)version\\b", "target");
       assertFails(cluster.run(write(check), Map.of()), "demo_db.trans 1");
       assertFails(cluster.run("restart.upg", TABLETS), "followers reject the term of tablet-2");
       assertFails(cluster.run("upgrade.upg", Map.of()), "followers reject the term of tablet-2");

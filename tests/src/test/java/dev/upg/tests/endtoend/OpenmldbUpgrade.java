@@ -1,5 +1,6 @@
 package dev.upg.tests.endtoend;
 
+import dev.upg.Edit;
 import dev.upg.clusters.openmldb.OpenmldbLayout;
 import dev.upg.clusters.openmldb.OpenmldbPractice;
 import dev.upg.clusters.openmldb.OpenmldbSnapshot;
@@ -137,7 +138,7 @@ final class OpenmldbUpgrade implements AutoCloseable {
   }
 
   void editInventory(String regex, String replacement) throws IOException {
-    Files.writeString(cluster.inventory(), Files.readString(cluster.inventory()).replaceAll(regex, replacement));
+    Files.writeString(cluster.inventory(), Edit.all(Files.readString(cluster.inventory()), regex, replacement));
   }
 
   Path archive() {

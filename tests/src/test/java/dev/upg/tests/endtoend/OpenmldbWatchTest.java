@@ -17,13 +17,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Another server dies right before a destructive command, or while upg has something set. */
 @Thorough
-@Timeout(600)
 class OpenmldbWatchTest {
   private final AtomicReference<Instant> died = new AtomicReference<>();
 

@@ -26,11 +26,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -45,7 +43,6 @@ final class PatroniAdviceTest {
   private Path folder;
 
   @Test
-  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void theUpgradeSucceedsOnceTheAdviceIsFollowed() throws Exception {
     var context = new PracticeFolders.Context(folder, name -> Optional.ofNullable(System.getenv(name)),
         System.out::println);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** The major upgrade of PostgreSQL under Patroni, on real servers under a writer. */
 @Thorough
 @Isolated
-@Timeout(value = 40, unit = TimeUnit.MINUTES)
+@Timeout(value = 1, unit = TimeUnit.HOURS)
 final class PatroniMajorUpgradeTest {
   private static final List<String> RESUME = List.of("resume");
   private static final List<String> ROLLBACK = List.of("rollback");

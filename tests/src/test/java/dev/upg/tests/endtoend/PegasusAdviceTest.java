@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Executable;
 import dev.upg.Thorough;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +18,6 @@ import java.util.List;
 
 /** Follows the advice of the Pegasus library after a failure in the middle of a run. */
 @Thorough
-@Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)
 final class PegasusAdviceTest extends PegasusAdvice {
   private static final String BAD = "[replication]\ndata_dirs = /data\n";

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An upgrade that replaces {@code config.ini} together with the package, and its rollback. */
 @Thorough
-@Timeout(900)
 @Execution(ExecutionMode.CONCURRENT)
 final class PegasusConfigTest extends PegasusAdvice {
   private static final String GOOD = "# new\n";

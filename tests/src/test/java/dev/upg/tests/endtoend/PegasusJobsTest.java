@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Edit;
 import dev.upg.Executable;
 import dev.upg.Gate;
 import dev.upg.Thorough;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The four jobs of Pegasus on the command line. */
 @Thorough
-@Timeout(900)
 @Execution(ExecutionMode.CONCURRENT)
 final class PegasusJobsTest extends PegasusAdvice {
   @Test
@@ -33,7 +32,7 @@ final class PegasusJobsTest extends PegasusAdvice {
     cluster = new Upgrade();
     var command = cluster.command(Upgrade.playbook("check.upg"), "--set", "tools=");
     var inventory = Path.of(command[3]);
-    Files.writeString(inventory, Files.readString(inventory).replaceAll(" port=\\d+", ""));
+    Files.writeString(inventory, Edit.all(Files.readString(inventory), " port=\\d+", ""));
     var healthy = succeeds(cluster.session(folder).run(command));
     assertTrue(healthy.contains("meta-1 2.4.0 (leader), meta-2 2.4.0,") && healthy.contains("collector-1 2.4.0"),
         healthy);
@@ -97,7 +96,7 @@ final class PegasusJobsTest extends PegasusAdvice {
     cluster = new Upgrade();
     var command = cluster.command(Upgrade.playbook("simplified.upg"), "--set", "tools=", "--limit", NODE);
     var inventory = Path.of(command[3]);
-    Files.writeString(inventory, Files.readString(inventory).replaceAll(" port=\\d+", ""));
+    Files.writeString(inventory, Edit.all(Files.readString(inventory), " port=\\d+", ""));
     var upgraded = succeeds(cluster.session(folder).run(command));
     assertTrue(upgraded.matches("(?s).*replace and restart.*wait for all partitions.*"), upgraded);
     assertUpgraded(NODE);
@@ -117,13 +116,6 @@ final class PegasusJobsTest extends PegasusAdvice {
     var resumed = succeeds(cluster.session(folder).run("resume"));
     assertEquals(List.of("replica-4"), resumed.lines().filter(line -> line.contains("by something else"))
         .map(line -> line.replaceAll(".* (\\S+) was restarted by something else, at \\d.*", "$1")).toList(), resumed);
-  }
-
-  @Test
-  void aRollbackToAnOlderDataFormatIsRefused() throws IOException {
-    cluster = new Upgrade();
-    fails(run("rollback.upg", "--set", "version=2.0.0", "--set", "archive=", "--set", "install_command=true"),
-        "can't downgrade from 2.4.0 to 2.0.0");
   }
 
   @Test

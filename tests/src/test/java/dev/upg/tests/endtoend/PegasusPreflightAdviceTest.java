@@ -8,7 +8,6 @@ import dev.upg.Thorough;
 import dev.upg.Waiting;
 import dev.upg.practice.PracticeShape;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +21,6 @@ import java.util.Optional;
 
 /** Follows the advice of the Pegasus preflight checks. */
 @Thorough
-@Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)
 final class PegasusPreflightAdviceTest extends PegasusAdvice {
   @Test

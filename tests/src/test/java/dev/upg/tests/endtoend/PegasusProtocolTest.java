@@ -19,13 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What Pegasus gets from module {@code rolling}: the last check, settings, the point of no return, and repairs. */
 @Thorough
-@Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)
 final class PegasusProtocolTest extends PegasusAdvice {
   @Test

@@ -10,7 +10,6 @@ import dev.upg.practice.PracticeShape;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.event.RunEvent;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +24,6 @@ import java.util.function.Predicate;
 
 /** What Pegasus gets from module {@code service}: units, the watch on finished servers, soak and pause. */
 @Thorough
-@Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)
 final class PegasusServiceTest extends PegasusAdvice {
   @Test

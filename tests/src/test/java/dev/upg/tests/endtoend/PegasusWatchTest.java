@@ -13,7 +13,6 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.state.Recording;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +32,6 @@ import java.util.function.Predicate;
 
 /** One Pegasus replica server is being drained or restarted, and the cluster changes around it. */
 @Thorough
-@Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)
 final class PegasusWatchTest {
   private static final String NODE = "replica-2";

@@ -19,11 +19,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** {@code packages}, {@code update_os}, {@code image} and {@code install_command} on the models of Pegasus, OpenMLDB and DolphinDB. */
 @Thorough
-@Timeout(1200)
 class ReleaseTest {
   private static final List<String> PEGASUS = List.of("meta-1", "meta-2", "meta-3", "replica-1", "replica-2",
       "replica-3", "replica-4", "replica-5", "collector-1");

@@ -7,13 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failed run that upg 0.1.0 wrote, and a plan of each release. The library has changed since. Never edit these files: they contain checksums. */
-@Timeout(300)
 class ReleasedLibraryTest {
   private static final Path STORED = Path.of("src/test/resources/released");
 

@@ -10,7 +10,6 @@ import dev.upg.cli.ManyCommands;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.BufferedReader;
@@ -28,7 +27,6 @@ import java.util.stream.Collectors;
  * The tutorial as its reader does it: a block behind a line {@code `NAME`:} is written to that file, each {@code $ command} is run,
  * and what it prints is what the page says. Times, processes and names of runs are any. {@code -Dgolden.update=true} writes the page anew.
  */
-@Timeout(600)
 class TutorialTest {
   private static final Path ROOT = Path.of(System.getProperty("upg.root"));
   private static final Path PAGE = ROOT.resolve("playbooks/docs/tutorial.md");

@@ -9,7 +9,6 @@ import dev.upg.Thorough;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -22,7 +21,6 @@ import java.util.List;
 
 /** Two operators, each with a folder and an inventory of his own, and one cluster behind a real OpenSSH server. */
 @Thorough
-@Timeout(300)
 @Execution(ExecutionMode.CONCURRENT)
 final class TwoOperatorsTest {
   @TempDir

@@ -10,7 +10,6 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.state.Recording;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
 import java.util.Set;
@@ -21,7 +20,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * drain closed those live replicas, and partitions stopped taking writes.
  */
 @Gate
-@Timeout(600)
 final class UndoneDrainTest {
   private static final String DRAINED = "replica-2";
   private static final String OTHER = "replica-1";

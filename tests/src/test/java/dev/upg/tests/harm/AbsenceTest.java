@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nothing is removed or overwritten because a probe, a mark or a list is missing. */
 @Gate
-@Timeout(600)
 final class AbsenceTest {
   private static final String SERVER = "let server = service.Service(node, \"kv\", node.home, [])\n";
   private static final String RELEASE = """

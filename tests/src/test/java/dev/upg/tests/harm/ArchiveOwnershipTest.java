@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An archive or a rollback replaces only what is the server's. */
 @Gate
-@Timeout(300)
 class ArchiveOwnershipTest {
   private static final String REPLACE = "package.replace(node, archive, node.home)";
   private static final String ROLL_BACK = "package.put_back(node, package.previous(node, node.home) ?? \"\", node.home)";

@@ -11,14 +11,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** DolphinDB's installation, backup and restore, with the practice cluster's {@code upgrade.sh}. */
 @Gate
-@Timeout(300)
 class DolphindbFilesTest {
   private static final String UPGRADE = "server.upgrade(node, version(\"3.00.1\"))";
   private static final String RESTORE = "server.put_back(node, server.latest_backup(node) ?? \"\")";

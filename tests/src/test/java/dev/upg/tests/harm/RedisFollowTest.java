@@ -14,11 +14,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When a started Redis server is made a replica, which discards its data. Both servers are real, and both say that they are the primary. */
-@Timeout(120)
 class RedisFollowTest {
   private static final LibraryScript FOLLOW = new LibraryScript("redis/down.upg",
       """

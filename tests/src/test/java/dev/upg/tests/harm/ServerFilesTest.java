@@ -12,12 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The signals and configuration files of {@code service} and of Pegasus. */
 @Gate
-@Timeout(300)
 class ServerFilesTest {
   private static final String INSTALL_FILE = """
       let server = service.Service(node, "kv", node.home, [])

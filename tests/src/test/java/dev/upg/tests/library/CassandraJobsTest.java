@@ -3,6 +3,7 @@ package dev.upg.tests.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Edit;
 import dev.upg.Golden;
 import dev.upg.Thorough;
 import dev.upg.clusters.script.ScriptFiles;
@@ -123,15 +124,19 @@ class CassandraJobsTest {
   private String upgradeWithout(String step) throws IOException {
     var playbook = Golden.read(Programs.ROOT.resolve("playbooks/cassandra/upgrade.upg"));
     var steps = playbook.substring(playbook.indexOf("  step \"prepare\""), playbook.lastIndexOf("\n  }\n") + 1);
-    return MACHINE.said(home, """
-        let ring = servers
-        let hooks = service.Hooks()
-        let release = service.Release(version("5.0.2"), command: "echo $VERSION > installed")
-        let rollout = service.Rollout(release, limit: 10s)
-        let before = cassandra.settings(host)
-        %s
-        say "upgraded"
-        """.formatted(steps.replaceFirst("step (\"|\\(rollout\\.)" + step + ".*", ""))).getLast();
+    return MACHINE
+        .said(home,
+            """
+                let ring = servers
+                let hooks = service.Hooks()
+                let release = service.Release(version("5.0.2"), command: "echo $VERSION > installed")
+                let rollout = service.Rollout(release, limit: 10s)
+                let before = cassandra.settings(host)
+                %s
+                say "upgraded"
+                """.formatted(
+                step.equals("nothing") ? steps : Edit.first(steps, "step (\"|\\(rollout\\.)" + step + ".*", "")))
+        .getLast();
   }
 
   private void install(String options) throws IOException {

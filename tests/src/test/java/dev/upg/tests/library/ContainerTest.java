@@ -9,13 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Module {@code service} with a stand-in for Docker, on a node where podman has no such container. */
-@Timeout(180)
 class ContainerTest {
   private static final String PLAYBOOK = """
       playbook "Container"

@@ -10,13 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Units that stop with the server's. The stand-in for systemctl propagates a stop and not a start, as systemd 252 does. */
-@Timeout(180)
 final class DependentsTest {
   private static final String PLAYBOOK = """
       playbook "Dependents"

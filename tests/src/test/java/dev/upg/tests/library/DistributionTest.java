@@ -13,13 +13,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Releases that real apt and dnf install from a local repository. The server is a packaged {@code sleep} that always reports 1.2.3. */
-@Timeout(600)
 final class DistributionTest {
   private static final String PLAYBOOK = """
       playbook "Packages"

@@ -14,11 +14,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code service.find} on real processes. The server is a copy of Python. */
-@Timeout(120)
 final class InspectTest {
   private static final String SERVER = """
       import socket, sys

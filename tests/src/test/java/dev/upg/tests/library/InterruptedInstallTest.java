@@ -13,13 +13,11 @@ import java.nio.file.Path;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A resume finishes an installation without a question. Unlike a new run, it doesn't repeat the commands before the interrupted one. */
-@Timeout(900)
 class InterruptedInstallTest {
   private static final String REPLACE = "package.replace(node, \"${node.home}/2.tar\", node.home, [\"bin/conf\"])\n";
   private static final String PUT_BACK = """

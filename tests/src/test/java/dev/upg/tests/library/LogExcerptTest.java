@@ -9,13 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a failed start shows. The outputs of Erlang and MariaDB are recorded; the others follow their servers' formats. */
-@Timeout(180)
 class LogExcerptTest {
   private static final String FILE = "log: \"logs/kv.log\"";
   private static final String BUSYBOX = """

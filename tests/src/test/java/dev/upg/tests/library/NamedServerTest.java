@@ -15,13 +15,11 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server that {@code service} finds by its PID file or port: a real process that has nothing to do with its {@code home}. */
-@Timeout(180)
 final class NamedServerTest {
   private static final OnThisMachine MACHINE = new OnThisMachine("""
       playbook "Named"

@@ -8,13 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a restart reads and writes on its node: disk space, files and logs. */
-@Timeout(180)
 final class NodeChecksTest {
   private static final String PLAYBOOK = """
       playbook "Node"

@@ -16,7 +16,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * run comes to the new version, and nothing of the user's is lost. A usual build tries one command that a seed chooses, a thorough one each third, or each with
  * {@code -Dcut.step=1}.
  */
-@Timeout(300)
 @Execution(ExecutionMode.CONCURRENT)
 class PackageCutTest {
   private static final String REPLACE = "package.replace(here, archive, into: into, carry: [\"bin/config.ini\", \"logs/today\"])";

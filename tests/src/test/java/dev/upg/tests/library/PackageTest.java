@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Gate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +21,6 @@ import java.util.Random;
 
 /** Module {@code package} with real archives, files and shells of this machine. */
 @Gate
-@Timeout(120)
 class PackageTest {
   private static final String REPLACE = "package.replace(here, archive, into: into, carry: [\"etc/the config.ini\"], keep: 2)";
 

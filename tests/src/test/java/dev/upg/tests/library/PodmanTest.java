@@ -13,12 +13,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Module {@code service} with real podman and Compose, in a storage of their own. The images are made here, and the server is a shell script. */
 @Thorough
-@Timeout(1800)
 class PodmanTest {
   private static final String PLAYBOOK = """
       playbook "podman"

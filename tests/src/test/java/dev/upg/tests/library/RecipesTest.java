@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.upg.Edit;
 import dev.upg.Executable;
 import dev.upg.Golden;
 import dev.upg.Thorough;
@@ -154,7 +155,7 @@ final class RecipesTest {
 
   /** A recipe's declarations with other statements. */
   private static String instead(int recipe, String statements) {
-    return block("upg", recipe).replaceFirst("(?s)\n(guard|foreach) .*", "\n") + statements;
+    return Edit.first(block("upg", recipe), "(?s)\n(guard|foreach) .*", "\n") + statements;
   }
 
   @Test

@@ -17,12 +17,10 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The checks of rights, as an unprivileged user with real sshd and sudo. */
 @Thorough
-@Timeout(900)
 class RightsTest {
   private static final String PLAYBOOK = """
       playbook "Rights"

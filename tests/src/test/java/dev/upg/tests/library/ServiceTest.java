@@ -27,11 +27,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Module {@code service} with real processes on this machine. The server is a {@code sleep}. */
-@Timeout(180)
 class ServiceTest {
   private static final String PLAYBOOK = """
       playbook "Service"

@@ -7,13 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.clusters.script.ScriptFiles;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A real process below a shell that has a supervisor's name. */
-@Timeout(180)
 class SupervisorTest {
   private static final String PLAYBOOK = """
       playbook "Supervisor"

@@ -19,11 +19,9 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Module {@code service} with stand-ins for systemd's programs. The states are those that systemd 252 reported on Debian 12. */
-@Timeout(180)
 class SystemdTest {
   private static final String PLAYBOOK = """
       playbook "systemd"

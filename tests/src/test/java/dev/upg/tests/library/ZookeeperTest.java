@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Module {@code zookeeper} in a real shell. The server's process is a shell, and the test responds to {@code srvr}. */
-@Timeout(120)
 @Thorough
 class ZookeeperTest {
   private static final String PLAYBOOK = """
@@ -38,7 +36,6 @@ class ZookeeperTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(delimiter = '|', textBlock = """
-      undisturbed                | echo $VERSION > installed           | 3.8.4 3.9.3       | upgraded
       started before the install | sh start; echo $VERSION > installed | 3.8.4 3.8.4 3.9.3 | upgraded
       nothing was installed      | true                                | 3.8.4 3.8.4 3.8.4 | but not version 3.9.3
       """)

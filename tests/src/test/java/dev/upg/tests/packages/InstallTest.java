@@ -23,14 +23,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** `.package/build`, in a copy of the tree without its build output. */
 @Thorough
-@Timeout(900)
 @Execution(ExecutionMode.CONCURRENT)
 class InstallTest {
   private static final Path ROOT = Path.of(System.getProperty("upg.root"));

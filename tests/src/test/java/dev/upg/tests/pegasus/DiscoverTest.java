@@ -7,13 +7,11 @@ import dev.upg.clusters.script.ScriptFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code pegasus.discover} with a process that stands in for a meta server. Its port tells it from those of other tests. */
-@Timeout(120)
 final class DiscoverTest {
   private static final String SERVER = """
       #!/usr/bin/python3

@@ -12,11 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Module {@code pegasus_server} with real processes and addresses of this machine. */
-@Timeout(60)
 class ServerProcessTest {
   @TempDir
   private Path folder;

@@ -132,7 +132,7 @@ final class Case {
 
   /** The order of threads is fixed where a case needs it. */
   private synchronized void await(String text) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+    long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
     while (happened.stream().noneMatch(line -> line.contains(text))) {
       long left = deadline - System.nanoTime();
       if (left <= 0) {

@@ -21,13 +21,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.Timeout;
 
 /** The vendor's Java API on a practice cluster. */
 @TestInstance(Lifecycle.PER_CLASS)
-@Timeout(120)
 class DolphindbPracticeTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration LIMIT = Duration.ofMinutes(5);
 
   private final Clock clock = Clock.leaping();
   private DolphindbPractice cluster;

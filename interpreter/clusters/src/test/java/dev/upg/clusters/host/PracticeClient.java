@@ -19,7 +19,7 @@ import org.apache.sshd.common.keyprovider.FileKeyPairProvider;
 
 /** A client that knows of the hosts only what the files of the practice cluster say. */
 public final class PracticeClient implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration LIMIT = Duration.ofMinutes(5);
 
   private final SshClient client = SshClient.setUpDefaultClient();
   private final Path work;

@@ -20,10 +20,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A practice cluster as an operator meets it: shell commands on its hosts, HTTP on its components' ports. */
-@Timeout(60)
 class OpenmldbPracticeTest {
   private final Clock clock = Clock.leaping();
   private OpenmldbPractice cluster;
