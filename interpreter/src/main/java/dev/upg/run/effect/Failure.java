@@ -9,6 +9,7 @@ import dev.upg.language.source.Span;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,8 @@ public final class Failure extends RuntimeException {
     record Guard(Site.Guard guarding) implements Kind {}
 
     record Refusal() implements Kind {}
+
+    record LastCheck(Place call) implements Kind {}
 
     record Gone(String node) implements Kind {}
 
@@ -137,6 +140,18 @@ public final class Failure extends RuntimeException {
   /** The same, with the option of {@code upg resume} that leads past it. */
   public Failure resumable(ClusterStatus.Option option) {
     return new Failure(diagnostic, calls, new Kind.Resumable(option), decided, judged, reported, parts);
+  }
+
+  /** The same, as the result of the interlock that was called at this place. A failure with a handling of its own keeps that. */
+  public Failure ofLastCheck(Place call) {
+    return kind instanceof Kind.Ordinary || kind instanceof Kind.Exited
+        ? new Failure(diagnostic, calls, new Kind.LastCheck(call), decided, judged, reported, parts)
+        : this;
+  }
+
+  /** Whether this is the result of an interlock that was called outside the statement at this place. */
+  public boolean isOfLastCheckOutside(Place statement) {
+    return kind instanceof Kind.LastCheck(var call) && !call.isUnder(statement);
   }
 
   public Optional<ClusterStatus.Option> resumeOption() {

@@ -67,7 +67,8 @@ public final class Tries {
     try {
       return (attempt.rescue().isPresent() ? frame.unattended() : frame).run(attempt.body());
     } catch (Failure failure) {
-      if (attempt.rescue().isEmpty() || failure.isRefusal() || isStillBroken(failure, frame)) {
+      if (attempt.rescue().isEmpty() || failure.isRefusal() || isStillBroken(failure, frame)
+          || failure.isOfLastCheckOutside(frame.place())) {
         throw failure;
       }
       if (!frame.looks() && isRollback(attempt.rescue().get(), frame)) {

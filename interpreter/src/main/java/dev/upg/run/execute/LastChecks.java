@@ -170,7 +170,7 @@ final class LastChecks {
         Calls.call(probe, call.arguments(), call.call(), frame.in(observation));
       } catch (Failure failure) {
         // It is about the cluster, so it puts no earlier command in doubt.
-        throw failure.judged(failure.bare());
+        throw failure.judged(failure.bare()).ofLastCheck(place());
       }
       passed(start);
     }

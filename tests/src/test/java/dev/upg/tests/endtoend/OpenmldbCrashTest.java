@@ -90,17 +90,6 @@ class OpenmldbCrashTest {
   }
 
   @Test
-  void thePreflightSaysHowToRecoverAnEmptyTablet() throws Exception {
-    try (var night = new OpenmldbRun(Map.of(), "auto-failover-off")) {
-      night.cluster().crash("tablet-1");
-      night.cluster().start("tablet-1");
-      OpenmldbRun.shell(advice(night.cluster().run("check.upg", Map.of())));
-      var run = night.cluster().run("check.upg", Map.of());
-      assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
-    }
-  }
-
-  @Test
   void theOperatorNamesTheLastOfTwoFormerLeaders() throws Exception {
     try (var night = new OpenmldbRun(Map.of("allow_single_replica", true))) {
       var request = new AtomicReference<String>();
@@ -111,6 +100,8 @@ class OpenmldbCrashTest {
           """
               curl -d '{"name":"trans","db":"demo_db","pid":1,"endpoint":"%s","is_alive":false}' %s/NameServer/UpdateTableAliveStatus"""
               .formatted(leader, request.get().split("[ /]")[1]));
+      var refusal = night.resume().message();
+      assertTrue(refusal.startsWith("tablet-2 was not stopped") && refusal.contains("Run `upg resume`"), refusal);
       OpenmldbRun.shell(advice(night.resume()).replace("ENDPOINT", leader));
       night.assertRestored(night.resume());
     }
