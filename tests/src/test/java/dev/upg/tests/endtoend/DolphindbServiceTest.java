@@ -85,9 +85,10 @@ class DolphindbServiceTest {
         "say dolphindb.processes_of(cluster.read_host(server[0])).where(one -> one.name == \"%s\")[0].pids()[0]"
             .formatted(mode)),
         Recording.none(), event -> false);
+    // The unit must have the options of the vendor's script, or upg reports that settings have changed.
+    var command = "./../dolphindb -console 0 -mode %1$s -home data -script dolphindb.dos -config config/%1$s.cfg -logFile log/%1$s.log"
+        .formatted(mode) + (mode.equals("controller") ? " -nodesFile config/cluster.nodes -clusterConfig config/cluster.cfg" : "");
     systemd.unit(mode, Long.parseLong(found.said().getLast()),
-        upgrade.home("host-1").resolve("dolphindb/server/clusterDemo"),
-        "./../dolphindb -console 0 -mode %1$s -home data -config config/%1$s.cfg -logFile log/%1$s.log".formatted(mode),
-        "KillMode=control-group");
+        upgrade.home("host-1").resolve("dolphindb/server/clusterDemo"), command, "KillMode=control-group");
   }
 }

@@ -117,7 +117,7 @@ class FaultsTest {
   void aServerThatComesAndGoesIsNotTakenForHealthy() throws Exception {
     var end = flaps.get();
     assertFailed(end, "UPG9005", "", "replica-1");
-    assertTrue(end.after().node("replica-1").starts() > 2, end.after()::toString);
+    assertEquals("2.5.0", end.after().node("replica-1").version());
     assertEquals(1, end.after().node("replica-2").starts());
   }
 

@@ -79,6 +79,10 @@ final class MajorUpgrade implements AutoCloseable {
     return new UpgOverSsh(folder).expect(status, unattended(arguments));
   }
 
+  UpgOverSsh.Ended attempt(List<String> arguments) throws Exception {
+    return new UpgOverSsh(folder).attempt(unattended(arguments));
+  }
+
   /** Sends SIGKILL at the first event that fits, given the title of its step. Returns false if upg succeeds before. */
   boolean kill(List<String> arguments, BiPredicate<String, JsonNode> isDue) throws Exception {
     var line = unattended(arguments);

@@ -191,7 +191,14 @@ final class PatroniMajorUpgradeTest {
               "");
           return isChange(event) && !step.equals("trial") && !killed.contains(change) && killed.add(change);
         }));
-        major.expect(0, ROLLBACK);
+        var rollback = major.attempt(ROLLBACK);
+        // The first kill can come before any change has reached its node.
+        if (killed.size() == 1 && rollback.status() == 2) {
+          assertSays(rollback.output(), "it has changed no server; end it with `upg abort");
+          major.expect(0, List.of("abort"));
+        } else {
+          assertEquals(0, rollback.status(), rollback.output());
+        }
         major.assertOnlyOn(OLD);
         System.out.println("RESULT rolled back after " + killed.getLast());
       }

@@ -70,13 +70,22 @@ final class UpgOverSsh {
     return Pattern.compile("✗ (\\S+) +failed").matcher(output).results().map(match -> match.group(1)).toList();
   }
 
-  /** Runs upg to its end, asserts {@link LastCheckRule}, and returns its output. */
-  String expect(int status, List<String> arguments) throws Exception {
+  record Ended(int status, String output) {}
+
+  /** Runs upg to its end, and asserts {@link LastCheckRule}. */
+  Ended attempt(List<String> arguments) throws Exception {
     try (var upg = launch(arguments)) {
-      assertEquals(status, upg.end(), upg::seen);
+      var ended = new Ended(upg.end(), upg.seen());
       LastCheckRule.assertOnRuns(folder);
-      return upg.seen();
+      return ended;
     }
+  }
+
+  /** Also asserts the exit status. Returns the output. */
+  String expect(int status, List<String> arguments) throws Exception {
+    var ended = attempt(arguments);
+    assertEquals(status, ended.status(), ended.output());
+    return ended.output();
   }
 
   /** Sends SIGKILL after the next change, once this many nodes have started a step whose title matches. */
