@@ -207,6 +207,24 @@ final class PatroniMajorUpgradeTest {
     }
   }
 
+  /** PostgreSQL outlives a paused Patroni, so the node still has a server. */
+  @Test
+  void aRollbackTakesAStoppedPatronisInterpreterFromTheRun() throws Exception {
+    try (var major = new MajorUpgrade(folder)) {
+      assertTrue(major.kill(major.upgrade(), at("run a checkpoint")));
+      major.shell("pg-1", """
+          for process in /proc/[0-9]*; do
+            if [ "$process/cwd" -ef . ] && grep -sqzx patroni.yml "$process/cmdline"; then
+              kill -KILL "${process#/proc/}"
+              while [ -e "$process/exe" ]; do sleep 0.1; done
+            fi
+          done""");
+      assertSays(major.expect(0, ROLLBACK), "python=/usr/bin/python3", "(from run ");
+      major.assertOnlyOn(OLD);
+      major.assertNoWriteIsLost();
+    }
+  }
+
   @Test
   void anAbortEndsThePauseOnlyWhileThePrimaryServes() throws Exception {
     try (var major = new MajorUpgrade(folder)) {
