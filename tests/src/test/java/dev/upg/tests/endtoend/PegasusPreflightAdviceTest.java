@@ -96,12 +96,13 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
     cluster = new Upgrade();
     var original = Files.readString(config("meta-1")).replace("ports = 34601", "ports = 34601,34602,34603");
     var lowered = Files.writeString(folder.resolve("new.ini"), original);
-    Files.writeString(config("meta-2"), original);
-    Files.writeString(config("meta-3"), original);
-    Files.writeString(config("meta-1"), original.replace("unfreeze = 3", "unfreeze = 5"));
+    for (var meta : List.of("meta-1", "meta-2", "meta-3")) {
+      Files.writeString(config(meta), original.replace("unfreeze = 3", "unfreeze = 5"));
+    }
+    succeeds(run("restart-meta-servers.upg"));
     var failed = fails(run("scale-in.upg", "--set", "names=" + NODE), "Lower it to 4");
-    succeeds(run(quoted(failed, "all meta servers with"), "--set", "config=" + lowered, "--limit", "meta-1", "--set",
-        "allow_freeze=true"));
+    succeeds(run(quoted(failed, "all meta servers with"), "--set", "config=" + lowered, "--limit",
+        "meta-1,meta-2,meta-3", "--set", "allow_freeze=true"));
     succeeds(run("scale-in.upg", "--set", "names=" + NODE));
   }
 
