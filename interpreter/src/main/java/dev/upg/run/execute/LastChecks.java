@@ -136,7 +136,7 @@ final class LastChecks {
         return;
       }
       while (isOutdated()) {
-        repeat(isFirst ? probes.getFirst() : probes.getLast());
+        repeat(isFirst);
       }
     }
 
@@ -162,15 +162,17 @@ final class LastChecks {
           || run.clock().since(ended).compareTo(LIFETIME) > 0;
     }
 
-    private void repeat(String name) {
-      var probe = call.function().module().function(name).orElseThrow();
+    private void repeat(boolean isFirst) {
+      var probe = call.function().module().function(isFirst ? probes.getFirst() : probes.getLast()).orElseThrow();
       var frame = call.frame().unguarded();
       var start = run.clock().now();
       try (var observation = frame.freshObservation()) {
         Calls.call(probe, call.arguments(), call.call(), frame.in(observation));
       } catch (Failure failure) {
         // It is about the cluster, so it puts no earlier command in doubt.
-        throw failure.judged(failure.bare()).ofLastCheck(place());
+        var judged = failure.judged(failure.bare());
+        // Before the first change, it fails as the call would have. Later, a `rescue` may have work to finish.
+        throw isFirst ? judged.ofLastCheck(place()) : judged;
       }
       passed(start);
     }

@@ -87,7 +87,8 @@ class DolphindbServiceTest {
         Recording.none(), event -> false);
     // The unit must have the options of the vendor's script, or upg reports that settings have changed.
     var command = "./../dolphindb -console 0 -mode %1$s -home data -script dolphindb.dos -config config/%1$s.cfg -logFile log/%1$s.log"
-        .formatted(mode) + (mode.equals("controller") ? " -nodesFile config/cluster.nodes -clusterConfig config/cluster.cfg" : "");
+        .formatted(mode)
+        + (mode.equals("controller") ? " -nodesFile config/cluster.nodes -clusterConfig config/cluster.cfg" : "");
     systemd.unit(mode, Long.parseLong(found.said().getLast()),
         upgrade.home("host-1").resolve("dolphindb/server/clusterDemo"), command, "KillMode=control-group");
   }
