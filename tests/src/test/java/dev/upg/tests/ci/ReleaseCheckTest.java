@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What the release check contains, by the table of {@code .ci/jobs}, and that the rotation has the rest. */
+/** What the release check contains, by the table of {@code .ci/jobs}, and that the databases and the rotation each have the rest. */
 final class ReleaseCheckTest {
   /** Two jobs run at a time, and ten of the 120 minutes are for the build and the job that ends last. */
   private static final int BUDGET_SECONDS = 2 * 110 * 60;
@@ -49,6 +49,22 @@ final class ReleaseCheckTest {
     var without = REPOSITORY.run(".ci/tests-of", "--databases").output().lines()
         .filter(database -> !release.contains("servers:" + database + "/way-back")).toList();
     assertEquals(List.of("dolphindb", "openmldb", "pegasus"), without);
+  }
+
+  @Test
+  void everyOtherJobBelongsToADatabase() {
+    var left = parts.keySet().stream()
+        .filter(
+            job -> parts.get(job).stream().noneMatch(part -> part.equals("release") || part.startsWith("database:")))
+        .sorted().toList();
+    assertEquals(List.of(), left, "no release would run these: add them to .ci/release-check.txt, or delete them");
+  }
+
+  @Test
+  void everyLongTestIsMeasured() throws Exception {
+    var seconds = times();
+    assertEquals(List.of(), jobsIn("long").stream().filter(job -> !seconds.containsKey(job)).sorted().toList(),
+        "run these, and copy target/sweep/times.txt to .ci");
   }
 
   @Test

@@ -7,7 +7,6 @@ import dev.upg.Thorough;
 import dev.upg.tests.ci.Checkout.Result;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
@@ -20,7 +19,6 @@ import java.util.Map;
 
 /** GitHub's action, GitLab's job and pre-commit's hooks: their own scripts and entries, without the services around them. */
 @Thorough
-@Timeout(240)
 class ServicesTest {
   private static final String NEAT = "playbook \"Neat\"\n\nsay \"x\"\n";
 

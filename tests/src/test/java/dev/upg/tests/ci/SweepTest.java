@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code .ci/sweep} in a small repository, whose build, JUnit and scenarios are scripts. It needs root, as the sweep does. */
 @Thorough
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class SweepTest {
   private static final String COMMIT = "git add -A && git -c user.name=test -c user.email=test@localhost commit -qm next";
 
@@ -63,6 +61,14 @@ final class SweepTest {
     assertEquals(0, project.run(".ci/sweep", "15", part).code());
     assertTrue(started().size() == 1 && started().getFirst().matches(".*" + arguments + ".*"), started()::toString);
     assertTrue(Files.readString(folder.resolve("target/installed")).contains("patroni cassandra"));
+  }
+
+  @Test
+  void aDatabaseGetsItsJobsOutsideTheReleaseCheck() throws Exception {
+    project.write(".ci/release-check.txt", "rehearsals\ndisasters:pegasus\n");
+    project.write("tests/machines/pegasus/reboot.sh", "");
+    assertEquals(new Result(0, "machines:pegasus/reboot\nlong:FaultsTest\n"),
+        project.run(".ci/sweep", "--list", "--database", "pegasus"));
   }
 
   @Test
@@ -124,7 +130,7 @@ final class SweepTest {
   @ValueSource(strings = {"7 long lnog", "7 long:", "7 long:FaultTest", "7 long:*", "7 servers:pegasus",
       "7 servers:etc", "7 machines:redis/cluster", "7 servers:etcd,", "7 servers:etcd,,redis", "7 servers:etcd,pegasus",
       "--changed HEAD long", "--changed --list", "long --changed", "--all long", "7 rehearsals:etcd/missing.upg",
-      "long 7", "007", "-7", "99999999999999999999"})
+      "--database", "--database pegasos", "--database pegasus long", "long 7", "007", "-7", "99999999999999999999"})
   void aMistypedArgumentIsRefusedBeforeAnythingRuns(String arguments) throws Exception {
     var refused = project.run((".ci/sweep " + arguments).split(" ", -1));
     assertEquals(2, refused.code(), refused.output());

@@ -368,7 +368,7 @@ class KafkaChangesTest {
       prepare   | 4.1.0 4.1.1       | done
       shut down | 4.1.0             | is running, so nothing was installed
       update    | 4.1.0 4.1.0 4.1.0 | but not version 4.1.1
-      restart   | 4.1.0             | Kafka on n4 exited
+      restart   | 4.1.0             | Kafka on n4 has exited
       catch up  | 4.1.0 4.1.1       | done
       verify    | 4.1.0 4.1.1       | done
       """)
