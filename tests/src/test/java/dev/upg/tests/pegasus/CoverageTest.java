@@ -35,7 +35,7 @@ class CoverageTest {
       "detach_config", "_start_server", "_await_replica_server", "_await_meta_server", "_await_collector",
       "_await_other_meta_servers", "_leads", "_needs_release", "roll", "_stop_problems", "_require_leader_last",
       "_leader_title",
-      "_require_other_meta_servers", "stop_process", "_ensure_drained", "_is_window_reopened",
+      "_require_other_meta_servers", "stop_process", "_allow_secondaries", "_ensure_drained", "_is_window_reopened",
       "_running_version", "_identify", "_reported_start",
       "stop_permanently", "_irreversible", "_configs_for", "_needs_config", "_plan_config_rollback",
       "_roll_back_config", "_kept", "kept_config", "kept_versions", "_keep_config", "forget_configs", "restore_config",
