@@ -37,10 +37,10 @@ final class ChangedPartsTest {
       MAIN + "run/execute/Run.java | properties:ResumeInvariantsTest servers:etcd/way-back machines:etcd/rollback",
       LIBRARY + "core/list.upg | properties:ResumeInvariantsTest",
       LIBRARY + "compat/etcd.upg | servers:etcd/way-back rehearsals:etcd/upgrade.upg machines:etcd/rollback",
-      LIBRARY + "rolling/steps.upg | long:FailedProbesTest",
+      LIBRARY + "rolling/steps.upg | long:MoreStoriesTest",
       "playbooks/kafka/practice/start | servers:kafka/way-back rehearsals:kafka/upgrade.upg",
       "interpreter/clusters/src/main/java/dev/upg/clusters/pegasus/model/Leader.java | rehearsals:pegasus/upgrade.upg",
-      "tests/machines/network.sh | machines:etcd/login"})
+      "tests/machines/network.sh | machines:etcd/rollback"})
   void aChangeGetsItsMostLikelyJobsWithinHalfAnHour(String path, String expected) throws Exception {
     var picked = picked(path);
     assertTrue(picked.keySet().containsAll(List.of(expected.split(" ", -1))), picked::toString);
