@@ -56,7 +56,8 @@ final class NewDatabaseTest {
   @Test
   void itSurvivesAnElectionAndAHang() {
     expect(0, "", "new", "database", "kv");
-    var seen = expect(0, "db-2 wins an election after", "rehearse", "kv/upgrade.upg", "--limit", "db-2", "--only",
+    var seen = expect(0, "db-2 wins an election when the turn", "rehearse", "kv/upgrade.upg", "--limit", "db-2",
+        "--only",
         "election:db-2:turn-1,freeze:db-3:db-2:turn-1", "--format", "json");
     assertTrue(seen.contains("db-2 was not stopped: db-3 doesn't respond"), seen);
     assertEquals(3, Pattern.compile("\"result\" ?: ?\"passed\"").matcher(seen).results().count(), seen);
