@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record MarkArguments(CheckedFunction function, Marks written) {
   private static final int MANY = Integer.MAX_VALUE;
 
-  private enum Type { NODE, FUNCTION, MEMBER, CHECK, STEP, NEED, DURATION, PARAMETER, FIELD, VERSION, TEXT }
+  private enum Type { NODE, FUNCTION, MEMBER, CHECK, CONDITION, STEP, NEED, DURATION, PARAMETER, FIELD, VERSION, TEXT }
 
   /** @param rest the type of every argument after the first */
   private record Form(String usage, int least, int most, Type first, Type rest) {}
@@ -31,6 +31,7 @@ record MarkArguments(CheckedFunction function, Marks written) {
           STATUS, ADDED, INTERNAL ->
         new Form("", 0, 0, Type.TEXT, Type.TEXT);
       case INTERLOCK -> new Form(" [PROBE[, PROBE]]", 0, 2, Type.CHECK, Type.CHECK);
+      case RESUMABLE -> new Form(" PROBE", 1, 1, Type.CONDITION, Type.CONDITION);
       case ROLLBACK -> new Form(" PLAYBOOK", 0, MANY, Type.TEXT, Type.TEXT);
       case GATE -> new Form(" [node]", 0, 1, Type.NODE, Type.NODE);
       case COVERS -> new Form(" PARAMETER[.FIELD], …", 1, MANY, Type.FIELD, Type.FIELD);
@@ -76,6 +77,8 @@ record MarkArguments(CheckedFunction function, Marks written) {
     return switch (kind) {
       case HARMFUL -> unless(function.declaration() instanceof Declaration.Scope scope && !scope.staysOnFailure(),
           "needs a scope without `leave on failure skip`");
+      case RESUMABLE -> unless(function.signature().kind() == Signature.Kind.ACTION
+          && function.signature().result() == Simple.NOTHING, "needs an action without a result");
       case CURRENT -> unless(function.declaration() instanceof Declaration.Scope, "needs a scope");
       case STATUS -> unless(isProbeWithResultOf("Status"), "needs a probe that returns a `report.Status`");
       case STOPPED -> unless(isProbeWithResultOf("unhealthy"), "needs a probe that returns a `list<report.Finding>`");
@@ -114,10 +117,10 @@ record MarkArguments(CheckedFunction function, Marks written) {
       case NEED -> Mark.Step.named(word).isPresent() ? Optional.empty() : problem(Type.FUNCTION, word);
       case MEMBER -> among(function.module().functions().values().stream().filter(CheckedFunction::isMember)
           .map(member -> member.signature().name()), word, "not a function among the members of this interface");
-      case CHECK -> among(
-          function.module().functions().values().stream().map(CheckedFunction::signature).filter(this::canRepeatCheck)
-              .map(Signature::name),
-          word, "expected a probe of this module with the same parameters and no result");
+      case CHECK -> among(probesReturning(Simple.NOTHING), word,
+          "expected a probe of this module with the same parameters and no result");
+      case CONDITION -> among(probesReturning(Simple.BOOL), word,
+          "expected a probe of this module with the same parameters that returns a `bool`");
       case FUNCTION -> among(Stream.concat(Stream.of(function.module()), function.module().uses().values().stream())
           .flatMap(module -> Stream.concat(module.functions().keySet().stream(), module.exports().keySet().stream())),
           word,
@@ -125,9 +128,12 @@ record MarkArguments(CheckedFunction function, Marks written) {
     };
   }
 
-  private boolean canRepeatCheck(Signature other) {
-    return other.kind() == Signature.Kind.PROBE && other.result() == Simple.NOTHING
-        && other.parameters().equals(function.signature().parameters());
+  /** The module's probes with the function's parameters. */
+  private Stream<String> probesReturning(Simple result) {
+    return function.module().functions().values().stream().map(CheckedFunction::signature)
+        .filter(other -> other.kind() == Signature.Kind.PROBE && other.result() == result
+            && other.parameters().equals(function.signature().parameters()))
+        .map(Signature::name);
   }
 
   private Stream<String> coverable() {

@@ -69,6 +69,12 @@ public record Marks(List<Mark> all, List<Mistake> mistakes) {
     return has(Mark.Kind.STATUS) || has(Mark.Kind.DOWN) || has(Mark.Kind.STOPPED);
   }
 
+  /** The probes that upg itself calls with the function's arguments. */
+  public List<String> probes() {
+    return all.stream().filter(mark -> mark.kind() == Mark.Kind.INTERLOCK || mark.kind() == Mark.Kind.RESUMABLE)
+        .flatMap(mark -> mark.words().stream()).toList();
+  }
+
   public boolean isClusterGate() {
     return all.contains(new Mark(Mark.Kind.GATE, ""));
   }

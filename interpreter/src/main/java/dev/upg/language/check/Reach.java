@@ -75,8 +75,7 @@ public final class Reach {
   private void add(CheckedFunction function) {
     if (functions.add(function) && follows.test(function.module())) {
       parts.add(new Part(function.declaration(), function.module()));
-      // upg itself calls the probes of an interlock.
-      for (var probe : function.marks().get(Mark.Kind.INTERLOCK).map(Mark::words).orElse(List.of())) {
+      for (var probe : function.marks().probes()) {
         function.module().function(probe).ifPresent(this::add);
       }
     }

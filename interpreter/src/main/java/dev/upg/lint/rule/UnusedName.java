@@ -2,7 +2,6 @@ package dev.upg.lint.rule;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
-import dev.upg.language.check.Mark;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
@@ -67,11 +66,10 @@ final class UnusedName {
         .isPresent();
   }
 
-  /** upg itself calls a probe that an {@code @interlock} names, with all the parameters of that function. */
+  /** upg itself calls a probe that a mark names, with all the parameters of that function. */
   private static boolean repeatsCheck(Declaration declaration, Place at) {
     return at.module().functions().values().stream()
-        .flatMap(function -> function.marks().get(Mark.Kind.INTERLOCK).stream())
-        .anyMatch(mark -> mark.words().contains(declaration.name().text()));
+        .anyMatch(function -> function.marks().probes().contains(declaration.name().text()));
   }
 
   private static void report(Name name, String kind, List<Edit> fix, Place at) {

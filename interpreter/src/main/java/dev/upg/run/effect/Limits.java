@@ -10,6 +10,9 @@ public final class Limits {
   /** What a probe in a wait has at least, however little time the wait has left. */
   public static final Duration LAST_LOOK = Duration.ofSeconds(10);
 
+  /** How old the answers of a last check may be. Enough to find a process: a probe that takes longer is a wait. */
+  public static final Duration LAST_CHECK = Duration.ofSeconds(5);
+
   /** Nobody waits longer, and clocks, which count in nanoseconds, don't overflow. */
   public static final Duration FOR_EVER = Duration.ofDays(36_525);
 

@@ -4,6 +4,7 @@ import dev.upg.run.clock.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.commons.lang3.ObjectUtils;
 
 /** The answers of a run's probes since it last changed something, slept or failed. The library may use them again. Thread-safe. */
 public final class RecentAnswers {
@@ -25,8 +26,16 @@ public final class RecentAnswers {
   }
 
   /** An observation that starts without answers. At its end, its own replace the older ones, here or in the one {@code around} it. */
-  public synchronized Observation fresh(Observation around) {
-    var own = new SharedAnswers(clock, LIFETIME);
+  public Observation fresh(Observation around) {
+    return fresh(around, new SharedAnswers(clock, LIFETIME));
+  }
+
+  /** The same for a last check. A slow probe's answer lasts longer by its own time, or two slow probes would keep outdating each other. */
+  public Observation brief(Observation around) {
+    return fresh(around, new SharedAnswers(clock, took -> ObjectUtils.min(Limits.LAST_CHECK.plus(took), LIFETIME)));
+  }
+
+  private synchronized Observation fresh(Observation around, SharedAnswers own) {
     long start = epoch;
     return new Observation(own, new AtomicBoolean(true), Optional.of(around).filter(Observation::isOpen),
         () -> keep(own, around, start));

@@ -8,29 +8,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Sends each probe once, and gives its answer to every thread that needs it. A failure is an answer, too. Thread-safe. */
 final class SharedAnswers {
   private final Clock clock;
-  private final Duration lifetime;
+  private final UnaryOperator<Duration> lifetime;
   private final Map<Key, Slot> slots = new ConcurrentHashMap<>();
 
   /** @param sample distinguishes equal probes that are meant to be sent again */
   record Key(Object question, int sample) {}
 
-  private record Arrived(Object answer, Instant at) {}
+  private record Arrived(Object answer, Instant at, Duration lifetime) {}
 
   private final class Slot {
     private final WorkLatch ended = new WorkLatch(clock, 1);
     private volatile Optional<Arrived> arrived = Optional.empty();
 
     private Optional<Object> answer() {
-      return arrived.filter(one -> clock.since(one.at()).compareTo(lifetime) <= 0).map(Arrived::answer);
+      return arrived.filter(one -> clock.since(one.at()).compareTo(one.lifetime()) <= 0).map(Arrived::answer);
     }
   }
 
   /** @param lifetime how long an answer is used after it has arrived */
   SharedAnswers(Clock clock, Duration lifetime) {
+    this(clock, took -> lifetime);
+  }
+
+  /** @param lifetime the same, from the time that its probe took */
+  SharedAnswers(Clock clock, UnaryOperator<Duration> lifetime) {
     this.clock = clock;
     this.lifetime = lifetime;
   }
@@ -46,8 +52,9 @@ final class SharedAnswers {
       var other = slots.putIfAbsent(key, own);
       if (other == null) {
         try {
+          var sent = clock.now();
           var answer = live.get();
-          own.arrived = Optional.of(new Arrived(answer, clock.now()));
+          own.arrived = Optional.of(new Arrived(answer, clock.now(), lifetime.apply(clock.since(sent))));
           return answer;
         } finally {
           own.ended.countDown();

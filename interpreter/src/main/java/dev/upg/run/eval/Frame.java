@@ -113,7 +113,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
   }
 
   /** In one more function or scope, whose marks apply from here on. */
-  Frame calling(CheckedFunction function) {
+  public Frame calling(CheckedFunction function) {
     var calls = new ArrayList<CheckedFunction>(section.calls().size() + 1);
     calls.addAll(section.calls());
     calls.add(function);
@@ -247,7 +247,11 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   /** For a check that must see the cluster as it is now. */
   public Observation freshObservation() {
-    return program().sideBySide().shares() ? context.run().recent().fresh(observation()) : Observation.NONE;
+    if (!program().sideBySide().shares()) {
+      return Observation.NONE;
+    }
+    var recent = context.run().recent();
+    return Interlocks.surround(this) ? recent.brief(observation()) : recent.fresh(observation());
   }
 
   /** Evaluates something in the observation that is open, or else in one of its own. Only the library's starts with recent answers. */

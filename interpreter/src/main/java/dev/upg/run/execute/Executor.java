@@ -96,7 +96,9 @@ final class Executor implements Interpreter {
   @Override
   public Value call(CheckedFunction function, List<Value> arguments, Expression.Call call, Frame frame,
       Supplier<Value> body) {
-    return lastChecks.call(function, arguments, call, frame, () -> gates.call(function, arguments, call, frame, body));
+    Supplier<Value> checked = () -> lastChecks.call(function, arguments, call, frame,
+        () -> gates.call(function, arguments, call, frame, body));
+    return new ResumableCall(function, arguments, call, frame).run(decisions, checked);
   }
 
   @Override

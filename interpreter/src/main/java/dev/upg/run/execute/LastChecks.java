@@ -1,19 +1,24 @@
 package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
+import dev.upg.run.effect.Limits;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.eval.Calls;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Interlocks;
+import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.Step;
+import dev.upg.run.state.Rerun;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Keeps the check of an interlock next to the change that relies on it. Thread-safe.
@@ -29,15 +35,14 @@ import java.util.function.Supplier;
  * prompt, a change, a resume, a suspension, or a few seconds. The probe FIRST then runs before the block's first change, and LATER before each later
  * one that drains a server or takes it down. In the statement after the call, an unknown command counts as one.
  * If the probe fails, the change is not sent. Restoring a setting is never held up.
+ *
+ * <p>All calls that cover a change are kept current. A call replaces only an earlier one of the same function with equal arguments.
  */
 final class LastChecks {
-  /** Enough to find a process. A probe that takes longer is a wait. */
-  private static final Duration LIFETIME = Duration.ofSeconds(5);
-
   private final RunServices run;
   private final Questions questions;
-  /** By block, its latest call. */
-  private final Map<Place, Check> checks = new ConcurrentHashMap<>();
+  /** By block, its calls in their order. */
+  private final Map<Place, List<Check>> checks = new ConcurrentHashMap<>();
 
   LastChecks(RunServices run, Questions questions) {
     this.run = run;
@@ -50,13 +55,15 @@ final class LastChecks {
     if (probes.isEmpty() || !frame.position().recorded()) {
       return body.get();
     }
-    var check = new Check(new HealthCheck.Gate(function, arguments, call, frame), probes);
-    checks.put(check.place().parent(), check);
-    boolean mayBeReplayed = run.ledger().history().isKnown(check.place());
+    var place = frame.place();
+    var check = new Check(new HealthCheck.Gate(function, arguments, call, frame), probes,
+        run.ledger().history().isKnown(place));
+    checks.merge(place.parent(), List.of(check), (earlier, added) -> Stream
+        .concat(earlier.stream().filter(other -> other.place().isBefore(place)), added.stream()).toList());
     var start = run.clock().now();
     var result = body.get();
-    if (!mayBeReplayed) {
-      check.passed(start);
+    if (!check.mayBeReplayed) {
+      check.passed(start, around(place));
     }
     return result;
   }
@@ -80,7 +87,7 @@ final class LastChecks {
     var covering = around(place).stream()
         .filter(check -> !place.isUnder(check.place()) && check.place().isBefore(place)).toList();
     if (!covering.isEmpty() && !frame.shielded()) {
-      covering.getLast().renew(place, meaning.get());
+      renew(covering, frame, meaning.get());
     }
     for (var check : covering) {
       check.isCurrent = false;
@@ -88,14 +95,24 @@ final class LastChecks {
     }
   }
 
+  private static void renew(List<Check> covering, Frame change, ChangeMeaning meaning) {
+    var due = covering.stream().filter(check -> covering.stream().noneMatch(later -> later.replaces(check)))
+        .filter(check -> check.appliesTo(change.place(), meaning)).toList();
+    // One check may wait, which outdates the others.
+    while (due.stream().anyMatch(Check::isOutdated)) {
+      for (var check : due) {
+        if (check.isOutdated()) {
+          check.repeat(change, covering);
+        }
+      }
+    }
+  }
+
   /** The calls in the blocks around a place, the outermost first. */
   private List<Check> around(Place place) {
     var found = new ArrayList<Check>();
     for (int depth = 0; !checks.isEmpty() && depth < place.depth(); depth++) {
-      var check = checks.get(place.first(depth));
-      if (check != null) {
-        found.add(check);
-      }
+      found.addAll(checks.getOrDefault(place.first(depth), List.of()));
     }
     return found;
   }
@@ -103,6 +120,7 @@ final class LastChecks {
   private final class Check {
     private final HealthCheck.Gate call;
     private final List<String> probes;
+    private final boolean mayBeReplayed;
     private volatile boolean isCurrent;
     /** Whether this process has sent a change since the call. */
     private volatile boolean isUsed;
@@ -110,8 +128,9 @@ final class LastChecks {
     private Instant ended = Instant.EPOCH;
     private int prompts;
 
-    Check(HealthCheck.Gate call, List<String> probes) {
+    Check(HealthCheck.Gate call, List<String> probes, boolean mayBeReplayed) {
       this.call = call;
+      this.mayBeReplayed = mayBeReplayed;
       this.probes = probes;
     }
 
@@ -119,25 +138,35 @@ final class LastChecks {
       return call.frame().place();
     }
 
-    synchronized void passed(Instant start) {
-      var nodes = call.singledOut().stream().sorted().toList();
-      run.ledger().write(now -> new Moment.LastCheck(now, nodes));
-      began = start;
-      ended = run.clock().now();
-      prompts = questions.prompts();
-      isCurrent = true;
+    boolean replaces(Check other) {
+      return other.place().isBefore(place()) && call.function().equals(other.call.function())
+          && call.arguments().equals(other.call.arguments());
     }
 
-    synchronized void renew(Place change, ChangeMeaning meaning) {
-      boolean isFirst = isFirst(change);
+    /** Its own time doesn't age the other checks. Otherwise two slow ones would repeat each other without end. */
+    void passed(Instant start, List<Check> others) {
+      others.forEach(other -> other.extend(run.clock().since(start)));
+      // An interlock for the first change alone, such as a hook, doesn't clear a server for its stop.
+      if (probes.size() > 1) {
+        var nodes = call.singledOut().stream().sorted().toList();
+        run.ledger().write(now -> new Moment.LastCheck(now, nodes));
+      }
+      synchronized (this) {
+        began = start;
+        ended = run.clock().now();
+        prompts = questions.prompts();
+        isCurrent = true;
+      }
+    }
+
+    private synchronized void extend(Duration length) {
+      ended = ended.plus(length);
+    }
+
+    boolean appliesTo(Place change, ChangeMeaning meaning) {
       boolean takesOut = meaning.takesDown() || meaning.kind() == ChangeMeaning.Kind.DRAINS
           || (meaning.mayTakeDown() && isInNextStatement(change));
-      if (!isFirst && (!takesOut || probes.size() < 2)) {
-        return;
-      }
-      while (isOutdated()) {
-        repeat(isFirst);
-      }
+      return isFirst(change) || (takesOut && probes.size() > 1);
     }
 
     /** A resume enters the block's scope again, whatever has completed inside it. */
@@ -157,24 +186,36 @@ final class LastChecks {
           && !(next.then(Step.Part.BODY).contains(change) && run.ledger().state().hasEntered(next.place()));
     }
 
-    private boolean isOutdated() {
+    synchronized boolean isOutdated() {
       return !isCurrent || prompts != questions.prompts() || run.clock().wokeSince(began)
-          || run.clock().since(ended).compareTo(LIFETIME) > 0;
+          || run.clock().since(ended).compareTo(Limits.LAST_CHECK) > 0;
     }
 
-    private void repeat(boolean isFirst) {
+    void repeat(Frame change, List<Check> others) {
+      boolean isFirst = isFirst(change.place());
       var probe = call.function().module().function(isFirst ? probes.getFirst() : probes.getLast()).orElseThrow();
-      var frame = call.frame().unguarded();
+      // At the change's place, a wait in the probe outdates every check around the change.
+      var frame = call.frame().unguarded().calling(call.function()).at(change.position().unrecorded());
       var start = run.clock().now();
       try (var observation = frame.freshObservation()) {
         Calls.call(probe, call.arguments(), call.call(), frame.in(observation));
       } catch (Failure failure) {
+        if (isFirst && wasPassedOver()) {
+          run.ledger().settle(now -> new Entry.Dropped(now, place(), Reason.LAST_CHECK));
+          throw new Rerun(List.of(place()));
+        }
         // It is about the cluster, so it puts no earlier command in doubt.
         var judged = failure.judged(failure.bare());
         // Before the first change, it fails as the call would have. Later, a `rescue` may have work to finish.
         throw isFirst ? judged.ofLastCheck(place()) : judged;
       }
-      passed(start);
+      passed(start, others);
+    }
+
+    /** Whether a resume has skipped this call of the library on its way to a scope. Unlike its probe, the call can move leadership. */
+    private boolean wasPassedOver() {
+      return mayBeReplayed && LibrarySource.contains(call.function().declaration().span())
+          && run.ledger().history().isActedOn(place()) && !place().isOfScope();
     }
   }
 }
