@@ -95,8 +95,14 @@ final class Cluster {
       case NEXT_START -> Optional.of(member.hasUnsafeOption ? "--wipe" : "");
       case IS_FINALIZED -> Optional.of(String.valueOf(isFinalized));
       case FIND_PROCESS -> Optional.of(member.hasProcess() ? member.pid + " 1" : "");
-      case FIND_ELSEWHERE -> Optional.of("");
+      case FIND_ELSEWHERE, CHECK_SCRIPT -> Optional.of("");
       case FIND_DATABASES -> Optional.of("complete");
+      case INSTALLED -> Optional.of(member.installed);
+      case PAST_VERSIONS -> Optional.of(String.join("\n", member.pastVersions));
+      case RECORD_VERSION -> {
+        member.pastVersions.add(command.text().contains(NEW) ? NEW : OLD);
+        yield Optional.of("");
+      }
       case LOGIN_USER -> Optional.of("kv");
       case START_OPTIONS -> Optional.of(namesProcess(command, member) ? "user=1000\nopen_files=1024" : "");
       case IDENTIFY -> namesProcess(command, member)

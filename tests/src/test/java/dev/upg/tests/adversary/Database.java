@@ -32,7 +32,13 @@ enum Database {
                                                                           Parts.PROBLEMS, Parts.HAND_OVER,
                                                                           Parts.EMPTY_ADDITIONS), SOAKING_CANARY(
                                                                               Parts.canary("10s"), Parts.PROBLEMS,
-                                                                              Parts.HAND_OVER);
+                                                                              Parts.HAND_OVER),
+  /** Its hook takes the member out of service. */
+  HOOKED(Parts.ROLL_WITH_HOOK, Parts.PROBLEMS, Parts.HAND_OVER),
+  /** Its module reads the version of the files. */
+  WITH_FILES(Parts.ROLL, Parts.PROBLEMS, Parts.HAND_OVER, Parts.FILES),
+  /** The old version can't read the data once the new one has run. */
+  CONVERTING(Parts.ROLL, Parts.PROBLEMS, Parts.HAND_OVER, Parts.FILES, Parts.CONVERSION);
 
   private final String steps;
   private final String members;
@@ -46,7 +52,7 @@ enum Database {
     return Parts.MODULE + members;
   }
 
-  /** Returns the playbook for {@code Upgrade} or {@code Rollback}. */
+  /** Returns the playbook for {@code Upgrade}, {@code Rollback} or {@code Restart}. */
   String playbook(String job) {
     return """
         playbook "%s"
@@ -62,7 +68,7 @@ enum Database {
   /** The jobs to sample. All but the upgrade begin with a failed stop or start of the second member. */
   List<Job> jobs() {
     return switch (this) {
-      case CANARY, SOAKING_CANARY, OWN_RESTART, REBOOTING -> List.of(Job.UPGRADE);
+      case CANARY, SOAKING_CANARY, OWN_RESTART, REBOOTING, CONVERTING -> List.of(Job.UPGRADE);
       // It meets a limit that the manual states, so it has only fixed stories.
       case FLUSHING_STOP_WITHOUT_EXCUSED -> List.of();
       default -> List.of(Job.values());

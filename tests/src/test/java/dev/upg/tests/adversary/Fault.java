@@ -29,7 +29,7 @@ enum Fault {
   /** Whether it can alter the member's reply to this probe. */
   boolean showsIn(Verb probe) {
     return switch (this) {
-      case DIES -> probe != Verb.NEXT_START;
+      case DIES -> !List.of(Verb.NEXT_START, Verb.INSTALLED, Verb.PAST_VERSIONS, Verb.RECORD_VERSION).contains(probe);
       case RESTARTS -> probe == Verb.FIND_PROCESS || probe == Verb.IDENTIFY;
       case GETS_UNSAFE_OPTION -> probe == Verb.NEXT_START;
       default -> probe == Verb.STATUS;

@@ -2,7 +2,9 @@ package dev.upg.tests.adversary;
 
 import dev.upg.transport.host.CommandResult;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,6 +18,12 @@ final class Member {
   State state = State.CURRENT;
   String installed = Cluster.OLD;
   String running = Cluster.OLD;
+  /** The newest version that has run. */
+  String data = Cluster.OLD;
+  /** What upg has recorded on the node. */
+  final List<String> pastVersions = new ArrayList<>();
+  /** The state in which the new version comes up. */
+  State withRelease = State.CURRENT;
   int pid = 100;
   Instant catchesUp = Instant.MAX;
   Instant crashed = Instant.MIN;
@@ -35,6 +43,8 @@ final class Member {
     state = other.state;
     installed = other.installed;
     running = other.running;
+    data = other.data;
+    pastVersions.addAll(other.pastVersions);
     pid = other.pid;
     isDrained = other.isDrained;
   }
@@ -58,7 +68,8 @@ final class Member {
   void start() {
     pid++;
     running = installed;
-    state = State.CURRENT;
+    data = running.equals(Cluster.NEW) ? running : data;
+    state = running.equals(Cluster.NEW) ? withRelease : State.CURRENT;
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -58,8 +59,22 @@ final class Oracle {
         }
         claim(member, Fact.SAME_PROCESS);
       }
-      case HAND_OVER, BEGIN_HAND_OVER, DRAIN, STOP, RESTART -> checkSpare(member, verb);
-      case FINALIZE -> cluster.members.forEach(one -> require(one, Fact.HEALTHY, Rule.FINALIZED, verb.name()));
+      case HOOK, HAND_OVER, BEGIN_HAND_OVER, DRAIN, STOP, RESTART -> checkSpare(member, verb);
+      case INSTALL -> {
+        if (member.hasProcess() && database != Database.OWN_RESTART) {
+          transcript.violation(Rule.LIVE_INSTALLATION, "installed on " + member);
+        }
+      }
+      case START -> {
+        if (database == Database.CONVERTING && !member.hasProcess() && !member.installed.equals(member.data)
+            && member.data.equals(Cluster.NEW)) {
+          transcript.violation(Rule.NEWER_DATA, "started " + member.installed + " on " + member);
+        }
+      }
+      case FINALIZE -> cluster.members.forEach(one -> {
+        require(one, Fact.HEALTHY, Rule.FINALIZED, verb.name());
+        require(one, Fact.SAME_PROCESS, Rule.CRASH_LOOP, verb.name());
+      });
       default -> {
       }
     }
@@ -80,6 +95,12 @@ final class Oracle {
   /** A rollback prints the cluster's status after its verdict. That may show a fault which began after its last check. */
   void onUnhealthyStatus() {
     isReportedUnhealthy = true;
+  }
+
+  /** Another run has finished no member yet. */
+  void beginRun() {
+    started.clear();
+    finished.clear();
   }
 
   /** Continues the run that the other has watched. */
@@ -111,7 +132,7 @@ final class Oracle {
       require(other, Fact.SAME_PROCESS, Rule.CRASH_LOOP, request);
     }
     require(member, Fact.SAFE_TO_START, Rule.NEXT_START, request);
-    if (database.handsOver() && verb != Verb.HAND_OVER && verb != Verb.BEGIN_HAND_OVER) {
+    if (database.handsOver() && !List.of(Verb.HOOK, Verb.HAND_OVER, Verb.BEGIN_HAND_OVER).contains(verb)) {
       require(member, Fact.FOLLOWER, Rule.LEADER, request);
     }
   }

@@ -45,6 +45,14 @@ final class Parts {
       probe stop_problems() -> list<string> { return [] }
       probe recovery_problems() -> list<string> { return [] }
       """;
+  static final String FILES = """
+      probe version_in(node: Member) -> version? { return (probe node timeout 30s "kvctl installed").stdout.version() }
+      """;
+
+  static final String CONVERSION = """
+      fun irreversible(has_run: bool) -> string? { return if has_run then "it converts the data" else none }
+      """;
+
   static final String FINALIZE = """
       probe is_finalized(cluster: Cluster) -> bool { return (probe cluster[0] "kvctl is_finalized").stdout == "true" }
       action finalize(cluster: Cluster) { remote cluster[0] on resume rerun "kvctl finalize" }
@@ -73,6 +81,7 @@ final class Parts {
   static final String FLUSH = "remote node on resume rerun \"kvctl flush\"";
 
   static final String ROLL = "kv.roll(servers, rollout)";
+  static final String ROLL_WITH_HOOK = "kv.roll(servers, rollout, service.Hooks(before_each: \"kvctl hook\"))";
   static final String ROLL_WITH_SOAK = "kv.roll(servers, rollout.with(soak: 10s))";
   static final String ROLL_AND_FINALIZE = ROLL + "\nkv.finalize_upgrade(servers, rollout)";
   static final String ROLL_WITH_OS_UPDATE = """

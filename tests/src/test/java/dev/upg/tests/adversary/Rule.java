@@ -12,6 +12,10 @@ enum Rule {
   CRASH_LOOP,
   /** A member was taken out of service although its next start was unsafe. */
   NEXT_START,
+  /** The release was installed under a running server. */
+  LIVE_INSTALLATION,
+  /** An older version was started on data that a newer one had converted. */
+  NEWER_DATA,
   /** An unhealthy cluster was finalized. */
   FINALIZED, FALSE_SUCCESS,
   /** The cluster was repaired, and a resume failed all the same. */

@@ -10,7 +10,7 @@ enum Safeguard {
           Rule.QUORUM, "DRAINING,UPGRADE,1.kv2.START_OPTIONS.1:kv2:DIES:NONE"), BEFORE_HAND_OVER("transfer_leadership",
               "require_spare(cluster, node, rollout)", "",
               Rule.QUORUM, "CAREFUL,UPGRADE,7.kv2.START_OPTIONS.1:kv1:DIES:NONE"), BEFORE_REBOOT("install",
-                  "_check_before_reboot(cluster, node, rollout)", "",
+                  "_check_during_installation(cluster, node, rollout)", "",
                   Rule.QUORUM, "REBOOTING,UPGRADE,3.kv1.INSTALL.1:kv2:DIES:NONE"), PROBLEMS("_unhealthy",
                       "not found.is_empty()", "false",
                       Rule.CURRENT_COPY,
@@ -35,13 +35,14 @@ enum Safeguard {
                                                   "_recheck", "{\n", "{\n  if true { return }\n",
                                                   Rule.QUORUM,
                                                   "ASKING_STOP,UPGRADE,2.upg.PROMPT.1:kv2:DIES:NONE"), AFTER_CHANGE(
-                                                      "_recheck_others", "{\n", "{\n  if true { return }\n",
+                                                      "_recheck_after_change", "{\n", "{\n  if true { return }\n",
                                                       Rule.QUORUM,
                                                       "FLUSHING_STOP,UPGRADE,2.kv1.FLUSH.1:kv2:DIES:NONE"), AFTER_WAIT_IN_HAND_OVER(
-                                                          "_recheck_leader", "{\n", "{\n  if true { return }\n",
+                                                          "_recheck", "{\n", "{\n  if true { return }\n",
                                                           Rule.QUORUM,
                                                           "WAITING_HAND_OVER,UPGRADE,7.kv1.IDENTIFY.1:kv1:HANGS:NONE"), AFTER_CHANGE_IN_HAND_OVER(
-                                                              "_recheck_successors", "{\n", "{\n  if true { return }\n",
+                                                              "_recheck_after_change", "{\n",
+                                                              "{\n  if true { return }\n",
                                                               Rule.QUORUM,
                                                               "FLUSHING_HAND_OVER,UPGRADE,8.kv3.FLUSH.1:kv1:LEAVES:NONE"), AFTER_START(
                                                                   "_lacking", "{\n", "{\n  if true { return [] }\n",
@@ -55,14 +56,21 @@ enum Safeguard {
                                                                           Rule.FALSE_SUCCESS,
                                                                           "CAREFUL,UPGRADE,11.kv3.START_OPTIONS.1:kv1:LEAVES:NONE"), BEFORE_FINALIZING(
                                                                               "_finalize_if_due",
-                                                                              "_require_healthy(cluster, rollout)", "",
+                                                                              "_check_before_finalizing(cluster, rollout)",
+                                                                              "",
                                                                               Rule.FINALIZED,
                                                                               "FINALIZING,UPGRADE,12.upg.PROMPT.1:kv2:LEAVES:NONE"), AFTER_FINALIZING(
                                                                                   "_finalize_if_due",
                                                                                   "_require_healthy(cluster, rollout)\n    }",
                                                                                   "}",
                                                                                   Rule.FALSE_SUCCESS,
-                                                                                  "FINALIZING,UPGRADE,13.kv1.FINALIZE.1:kv2:LEAVES:NONE");
+                                                                                  "FINALIZING,UPGRADE,13.kv1.FINALIZE.1:kv2:LEAVES:NONE"),
+  /** A member dies between two turns. */
+  BEFORE_HOOKS("roll_member", "check_before_hooks(cluster, node, rollout, hooks)", "", Rule.QUORUM,
+      "HOOKED,UPGRADE,5.kv1.START_OPTIONS.1:kv3:DIES:NONE"),
+  /** A finished member crashes while the question waits. */
+  NO_RESTARTS_BEFORE_FINALIZING("_require_unchanged_members", "{\n", "{\n  if true { return }\n", Rule.CRASH_LOOP,
+      "FINALIZING,UPGRADE,12.upg.PROMPT.1:kv2:RESTARTS:NONE");
 
   final Rule rule;
   final String story;

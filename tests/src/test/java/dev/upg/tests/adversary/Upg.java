@@ -34,6 +34,7 @@ final class Upg {
   private static final Map<String, NativeFunction> NATIVES = Natives.all();
   private static final Path UPGRADE = Path.of("upgrade.upg");
   private static final Path ROLLBACK = Path.of("rollback.upg");
+  private static final Path RESTART = Path.of("restart.upg");
   private static final Path INVENTORY = Path.of("hosts.ini");
 
   private final Library library;
@@ -59,13 +60,18 @@ final class Upg {
     return execute(adversary, store, UPGRADE, boundUpgrade(), resumed(store, 0), Optional.empty());
   }
 
+  RunResult restart(Adversary adversary, MemoryRuns store) {
+    return execute(adversary, store, RESTART, bind(RESTART, Map.of(), List.of()), Optional.empty(), Optional.empty());
+  }
+
   /** Starts the upgrade's rollback, or resumes it. */
   RunResult rollBack(Adversary adversary, MemoryRuns store) throws IOException {
     var upgrade = Continuation.of(store.get(0), true, false, false);
     var own = resumed(store, 1);
     var nodes = List.copyOf(upgrade.record().wayBack().orElseThrow().nodes().keySet());
     var later = LaterRuns.of(upgrade.record(), store, own.map(Continuation::folder));
-    var bound = bind(ROLLBACK, Cluster.OLD, nodes).undoing(Bound.Undone.of(nodes, nodes, later.mayBeDown()));
+    var bound = bind(ROLLBACK, installing(Cluster.OLD), nodes)
+        .undoing(Bound.Undone.of(nodes, nodes, later.mayBeDown()));
     var undone = new RolledBack(upgrade, boundUpgrade(), directory.resolve(UPGRADE));
     return execute(adversary, store, ROLLBACK, bound, own, Optional.of(undone));
   }
@@ -88,18 +94,21 @@ final class Upg {
   }
 
   private Bound boundUpgrade() {
-    return bind(UPGRADE, Cluster.NEW, List.of());
+    return bind(UPGRADE, installing(Cluster.NEW), List.of());
   }
 
-  private Bound bind(Path playbook, String version, List<String> limit) {
+  private static Map<String, Object> installing(String version) {
+    return Map.of("version", version, "install_command", "kvctl install");
+  }
+
+  private Bound bind(Path playbook, Map<String, Object> parameters, List<String> limit) {
     var diagnostics = new Diagnostics();
-    Map<String, Object> parameters = Map.of("version", version, "install_command", "kvctl install");
     return Binder.bind(programs.computeIfAbsent(playbook, this::compile), inventory, parameters, limit, diagnostics)
         .orElseThrow(() -> new AssertionError(diagnostics.sorted()));
   }
 
   private CheckedProgram compile(Path playbook) {
-    var text = database.playbook(playbook.equals(UPGRADE) ? "Upgrade" : "Rollback");
+    var text = database.playbook(Map.of(UPGRADE, "Upgrade", ROLLBACK, "Rollback").getOrDefault(playbook, "Restart"));
     return new Modules(library, database).compile(new SourceFile(playbook.toString(), text));
   }
 

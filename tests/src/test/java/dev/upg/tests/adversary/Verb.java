@@ -8,7 +8,9 @@ import java.util.regex.Pattern;
 
 /** The requests that a member understands, and the two other moments at which something can happen. */
 enum Verb {
-  STATUS, NEXT_START, IS_FINALIZED, FIND_PROCESS, FIND_ELSEWHERE, FIND_DATABASES, LOGIN_USER, IDENTIFY, START_OPTIONS, HAND_OVER, BEGIN_HAND_OVER, DRAIN, UNDRAIN, FLUSH, STOP, INSTALL, START, RESTART, FINALIZE,
+  STATUS, NEXT_START, IS_FINALIZED, FIND_PROCESS, FIND_ELSEWHERE, FIND_DATABASES, LOGIN_USER, IDENTIFY, CHECK_SCRIPT, INSTALLED, PAST_VERSIONS,
+  /** It changes nothing about the server, so it counts as a probe. */
+  RECORD_VERSION, START_OPTIONS, HOOK, HAND_OVER, BEGIN_HAND_OVER, DRAIN, UNDRAIN, FLUSH, STOP, INSTALL, START, RESTART, FINALIZE,
   /** A process of upg begins. */
   LAUNCH,
   /** The operator is asked a question. */
@@ -37,6 +39,15 @@ enum Verb {
     }
     if (command.startsWith("# find the servers of known databases")) {
       return Optional.of(FIND_DATABASES);
+    }
+    if (command.startsWith("# read which versions the server has run")) {
+      return Optional.of(PAST_VERSIONS);
+    }
+    if (command.startsWith("# record the server's version")) {
+      return Optional.of(RECORD_VERSION);
+    }
+    if (command.startsWith("# check the operator's script")) {
+      return Optional.of(CHECK_SCRIPT);
     }
     if (command.equals("id -un")) {
       return Optional.of(LOGIN_USER);

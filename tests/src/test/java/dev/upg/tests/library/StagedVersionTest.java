@@ -82,6 +82,21 @@ class StagedVersionTest extends ToyServers {
     assertEnds(install(archive("2.0"), "--approve", "finalize"), 0, "can't read which version the archive 2.0.tgz has");
   }
 
+  @Thorough
+  @Test
+  void anArchiveIsInstalledAgainIfItsVersionHasBeenReplaced() throws IOException {
+    declare("""
+        probe version_in(node: Member, directory: path) -> version? {
+          return (probe node in directory timeout 30s "cat installed").stdout.trim().version()
+        }""");
+    var broken = Files.createFile(folder.resolve("b/broken-2.0"));
+    assertEnds(install(archive("2.0")), FAILED, "toyd on b didn't start");
+    Files.writeString(folder.resolve("b/installed"), "1.0\n");
+    Files.delete(broken);
+    assertEnds(session.run("resume", "--approve", "finalize"), 0);
+    assertEquals("2.0\n", Files.readString(folder.resolve("b/installed")));
+  }
+
   private void declare(String member) throws IOException {
     editModule("action hand_over", member + "\n\naction hand_over");
   }
