@@ -12,6 +12,8 @@ import java.util.Optional;
 final class Cluster {
   static final String OLD = "1.0.0";
   static final String NEW = "1.0.1";
+  /** No run installs it. It converts the data. */
+  static final String NEWER = "2.0.0";
   static final List<String> NAMES = List.of("kv1", "kv2", "kv3");
   private static final Duration ELECTION = Duration.ofSeconds(3);
   private static final Duration BRIEF_LAG = Duration.ofSeconds(8);

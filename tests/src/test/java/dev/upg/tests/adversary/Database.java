@@ -36,7 +36,7 @@ enum Database {
   /** Its hook takes the member out of service. */
   HOOKED(Parts.ROLL_WITH_HOOK, Parts.PROBLEMS, Parts.HAND_OVER),
   /** Its module reads the version of the files. */
-  WITH_FILES(Parts.ROLL, Parts.PROBLEMS, Parts.HAND_OVER, Parts.FILES),
+  WITH_FILES(Parts.ROLL, Parts.PROBLEMS, Parts.HAND_OVER, Parts.FILES, Parts.MAJOR_CONVERSION),
   /** The old version can't read the data once the new one has run. */
   CONVERTING(Parts.ROLL, Parts.PROBLEMS, Parts.HAND_OVER, Parts.FILES, Parts.CONVERSION);
 

@@ -10,17 +10,33 @@ enum Meddling {
   /** Stops it, and restores the old version's files. */
   RESTORES_FILES,
   /** The same, and starts it. */
-  DOWNGRADES;
+  DOWNGRADES,
+  /** Restarts it with a version that is newer than the run's. */
+  UPGRADES,
+  /** The same, and stops it. */
+  UPGRADES_AND_STOPS;
 
   void applyTo(Member member) {
-    if (this != NOTHING && this != STARTS) {
-      member.state = Member.State.STOPPED;
+    switch (this) {
+      case NOTHING -> {
+      }
+      case STARTS -> start(member, member.installed);
+      case STOPS -> member.state = Member.State.STOPPED;
+      case RESTORES_FILES -> {
+        STOPS.applyTo(member);
+        member.installed = Cluster.OLD;
+      }
+      case DOWNGRADES -> start(member, Cluster.OLD);
+      case UPGRADES -> start(member, Cluster.NEWER);
+      case UPGRADES_AND_STOPS -> {
+        UPGRADES.applyTo(member);
+        STOPS.applyTo(member);
+      }
     }
-    if (this == RESTORES_FILES || this == DOWNGRADES) {
-      member.installed = Cluster.OLD;
-    }
-    if ((this == STARTS || this == DOWNGRADES) && !member.hasProcess()) {
-      member.start();
-    }
+  }
+
+  private static void start(Member member, String version) {
+    member.installed = version;
+    member.start();
   }
 }

@@ -69,6 +69,10 @@ class MeddlingTest {
       CAREFUL    | START_FAILS        | kv1 | DOWNGRADES     | RESUME   | FAILED    | FALSE_SUCCESS
       CAREFUL    | RELEASE_LAGS       | kv2 | NOTHING        | ROLLBACK | SUCCEEDED | FAILED
       DRAINING   | RELEASE_LAGS       | kv2 | NOTHING        | ROLLBACK | SUCCEEDED | FAILED
+      CAREFUL    | START_FAILS        | kv3 | UPGRADES       | RESUME   | FAILED    | NEWER_DATA
+      CAREFUL    | INSTALLATION_FAILS | kv2 | UPGRADES       | RESUME   | FAILED    | LIVE_INSTALLATION
+      WITH_FILES | INSTALLATION_FAILS | kv2 | UPGRADES_AND_STOPS | RESUME | FAILED  | NEWER_DATA
+      WITH_FILES | INSTALLATION_FAILS | kv2 | UPGRADES_AND_STOPS | ROLLBACK | FAILED | NEWER_DATA
       CONVERTING | START_FAILS        | kv1 | STOPS          | ROLLBACK | FAILED    | NEWER_DATA
       """)
   void theJournalDoesNotStandInForTheMember(Database database, Trouble trouble, String member, Meddling meddling,

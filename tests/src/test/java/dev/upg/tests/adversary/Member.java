@@ -68,7 +68,7 @@ final class Member {
   void start() {
     pid++;
     running = installed;
-    data = running.equals(Cluster.NEW) ? running : data;
+    data = running.compareTo(data) > 0 ? running : data;
     state = running.equals(Cluster.NEW) ? withRelease : State.CURRENT;
   }
 

@@ -66,8 +66,8 @@ final class Oracle {
         }
       }
       case START -> {
-        if (database == Database.CONVERTING && !member.hasProcess() && !member.installed.equals(member.data)
-            && member.data.equals(Cluster.NEW)) {
+        boolean isConverted = database == Database.CONVERTING || member.data.equals(Cluster.NEWER);
+        if (isConverted && !member.hasProcess() && member.installed.compareTo(member.data) < 0) {
           transcript.violation(Rule.NEWER_DATA, "started " + member.installed + " on " + member);
         }
       }

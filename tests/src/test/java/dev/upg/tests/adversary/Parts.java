@@ -49,6 +49,12 @@ final class Parts {
       probe version_in(node: Member) -> version? { return (probe node timeout 30s "kvctl installed").stdout.version() }
       """;
 
+  static final String MAJOR_CONVERSION = """
+      fun irreversible(release: service.Release, has_run: bool) -> string? {
+        return if has_run and release.version.part(1) > 1 then "it converts the data" else none
+      }
+      """;
+
   static final String CONVERSION = """
       fun irreversible(has_run: bool) -> string? { return if has_run then "it converts the data" else none }
       """;
