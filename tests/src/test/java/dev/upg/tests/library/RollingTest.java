@@ -111,7 +111,7 @@ class RollingTest extends ToyServers {
   @Test
   void aMistypedVersionLeavesTheServerUpAndCanBeCorrected() throws IOException {
     assertEnds(run("upgrade.upg", "--set", "version=2.1", "--set", "archive=" + archive("2.0")), FAILED,
-        "restarting it once more", "b: was 1.0, unfinished", "health check passes", "returns b to 1.0",
+        "but not version 2.1", "b: was 1.0, unfinished", "health check passes", "returns b to 1.0",
         "`upg resume --set version=2.0 --accept-changes`");
     assertEnds(session.run("resume", "--set", "version=2.0", "--accept-changes", "--approve", "finalize"), 0);
   }
@@ -133,7 +133,7 @@ class RollingTest extends ToyServers {
     var plan = session.run("plan", "upgrade.upg", "-i", "hosts.ini", "--set", "version=2.0", "--set",
         "install_command=" + INSTALL);
     assertEnds(plan, 0);
-    assertFalse(plan.seen().contains("once more"), plan.seen());
+    assertFalse(plan.seen().contains("stopping it again"), plan.seen());
   }
 
   @Test
