@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,10 +45,14 @@ class PinnedLibraryTest {
       Files.writeString(folder.resolve(file.getKey()), file.getValue());
     }
     var compiler = new Compiler(Library.standard());
+    // Each part has the errors of its whole module, so the first stands for all.
+    var laterParts = texts.getOrDefault("stdlib/modules.txt", "").lines()
+        .flatMap(line -> line.isBlank() ? Stream.empty() : Stream.of(line.split(" +")).skip(1))
+        .map(name -> "stdlib/" + name).toList();
     texts.keySet().removeIf(name -> !name.endsWith(".upg")
         || BuiltInModules.ALL.stream().anyMatch(module -> name.equals("stdlib/core/" + module + ".upg")));
-    texts.forEach((name, text) -> assertEquals(List.of(),
-        compiler.compile(new SourceFile(name, text), folder.resolve(name)).diagnostics(), name));
+    texts.keySet().stream().filter(name -> !laterParts.contains(name)).forEach(name -> assertEquals(List.of(),
+        compiler.compile(new SourceFile(name, texts.get(name)), folder.resolve(name)).diagnostics(), name));
 
     var missing = natives(Library.of(texts));
     missing.removeAll(natives(Library.standard()));

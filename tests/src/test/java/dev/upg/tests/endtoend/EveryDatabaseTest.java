@@ -35,24 +35,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Each database's {@code upgrade.upg} in a real upg process, over SSH and in real time: on its model if it has one, else on real
- * servers under a writer. {@code -Ddatabases=etcd,redis} selects some.
+ * servers under a writer. {@code -Ddatabases=etcd,pegasus} selects some.
  */
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
 final class EveryDatabaseTest {
-  /**
-   * The quickest come first: JUnit queues the first four, which end the gate, and runs the others at once. The slow ones change only some nodes.
-   * The models' whole upgrades run on a clock that skips waits, in other tests.
-   */
-  private static final List<Database> DATABASES = List.of(new Database("patroni", "pg-2", List.of()),
-      new Database("zookeeper", "zk-2", List.of()), new Database("redis", "redis-2", List.of()),
-      new Database("etcd", "etcd-2", List.of()), new Database("kafka", "kafka-2", List.of()),
+  /** The models change only some nodes. Their whole upgrades run on a clock that skips waits, in other tests. */
+  private static final List<Database> DATABASES = List.of(new Database("etcd", "etcd-2", List.of()),
       new Database("openmldb", "tablet-2", List.of("tablet-2", "apiserver-1")),
       new Database("pegasus", "replica-2", List.of("replica-2", "collector-1")),
       new Database("dolphindb", "HActl44", List.of("host-2")));
   /** The gate has no time for these. {@code servers.txt} has the same disasters for them. */
   private static final List<String> IN_THE_SWEEP = List.of("cassandra", "mongodb", "mysql", "redis_cluster",
-      "opensearch", "elasticsearch", "galera", "rabbitmq");
+      "opensearch", "elasticsearch", "galera", "rabbitmq", "patroni", "zookeeper", "redis", "kafka");
   private static final int HEALTH_CHECKS = 120;
 
   @TempDir

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Edit;
 import dev.upg.Executable;
-import dev.upg.Gate;
 import dev.upg.Thorough;
 import dev.upg.cli.Session;
 import dev.upg.practice.PracticeShape;
@@ -42,7 +41,7 @@ final class PegasusJobsTest extends PegasusAdvice {
         "replica-1: is (not responding|UNALIVE)(?s:.*)collector-1 is not running");
   }
 
-  @Gate
+  @Thorough
   @Test
   void anUpgradeIsShortToReadAndARollbackRestoresTheFiles() throws IOException {
     cluster = new Upgrade();

@@ -100,9 +100,9 @@ final class HygieneTest {
         .collect(Collectors.toCollection(TreeSet::new));
     assertEquals(files, listed);
     assertEquals(modules.size(), Library.standard().signatures().size());
-    // As the command checks them: what is in their functions, too.
+    // As the command checks them: what is in their functions, too. Each part has the errors of its whole module.
     var compiler = new Compiler(Library.standard());
-    listed.stream().map(LIBRARY::resolve).forEach(file -> assertEquals("",
+    modules.stream().map(line -> LIBRARY.resolve(line.split(" ", 2)[0])).forEach(file -> assertEquals("",
         Programs.rendered(compiler.compile(new SourceFile(file.toString(), Golden.read(file)), file).diagnostics())));
   }
 

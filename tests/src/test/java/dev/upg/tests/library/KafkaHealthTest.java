@@ -4,7 +4,6 @@ import static dev.upg.tests.library.KafkaStandIns.assertContains;
 import static dev.upg.tests.library.KafkaStandIns.recorded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.upg.Gate;
 import dev.upg.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,7 +100,7 @@ class KafkaHealthTest {
         kafka.findings("kafka.Cluster(members.where(one -> one.node not in [n1, n6]), true).unready(n4)"));
   }
 
-  @Gate
+  @Thorough
   @Test
   void aServerThatIsOutOfSyncMayStillBeNeeded() throws IOException {
     stopBroker6();
@@ -113,7 +112,7 @@ class KafkaHealthTest {
     assertEquals("stopped", kafka.run("cluster.stop(n2, rollout: repair([n2, n6])); say \"stopped\""));
   }
 
-  @Gate
+  @Thorough
   @Test
   void aStaleReplicaDoesNotStartBeforeTheLastCompleteOneIfItCouldBeElected() throws IOException {
     kafka.prints("log-dirs", recorded("log-dirs-empty-3.9.1"));
@@ -150,7 +149,7 @@ class KafkaHealthTest {
         kafka.findings(UNREADY));
   }
 
-  @Gate
+  @Thorough
   @Test
   void theElectionReportsAPartitionThatCannotMove() throws IOException {
     kafka.prints("topics", HEALTHY.replace("Leader: 4", "Leader: 5"));

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.upg.Executable;
-import dev.upg.Gate;
 import dev.upg.Golden;
 import dev.upg.Thorough;
 import dev.upg.cases.ListJournal;
@@ -67,7 +66,7 @@ class PatroniTest {
     servers.forEach(server -> server.stop(0));
   }
 
-  @Gate
+  @Thorough
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       pg-1    | primary      | master    | ''
@@ -178,7 +177,7 @@ class PatroniTest {
   }
 
   /** The edits apply from the installation on. Only a member that it has left stopped gets the request. */
-  @Gate
+  @Thorough
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       pg-3~.*~{} | pg-2 was not stopped: pg-3: not responding | 0
