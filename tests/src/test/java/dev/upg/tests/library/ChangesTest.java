@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.upg.Thorough;
-import dev.upg.clusters.script.ScriptFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.regex.Pattern;
@@ -160,9 +159,5 @@ class ChangesTest extends ToyJobs {
   private static String pathAfter(String words, String output) {
     return Pattern.compile(words + "\\s+(\\S+)").matcher(output).results().findFirst()
         .orElseThrow(() -> new AssertionError(output)).group(1);
-  }
-
-  private void shell(String script) throws IOException {
-    ScriptFiles.run("sh", "-ec", "cd \"$0\"; " + script, folder.toString());
   }
 }

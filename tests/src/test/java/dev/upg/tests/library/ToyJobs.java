@@ -45,6 +45,11 @@ abstract class ToyJobs extends ToyServers {
     Files.writeString(folder.resolve(file), text);
   }
 
+  /** Runs a script in the folder. */
+  void shell(String script) throws IOException {
+    ScriptFiles.run("sh", "-ec", "cd \"$0\"\n" + script, folder.toString());
+  }
+
   String read(String file) throws IOException {
     return Files.readString(folder.resolve(file)).strip();
   }

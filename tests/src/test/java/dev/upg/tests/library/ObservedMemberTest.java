@@ -1,0 +1,62 @@
+package dev.upg.tests.library;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.upg.Thorough;
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Somebody else changes a member: its next step follows from what is on the node. */
+@Thorough
+class ObservedMemberTest extends ToyJobs {
+  private static final String FILES = "files=DIR/next=conf";
+
+  @BeforeEach
+  void writeFiles() throws IOException {
+    shell("for node in a b c; do echo old > $node/conf; done; echo new > next");
+  }
+
+  @Test
+  void aFileThatIsCorrectedOnTheNodeStays() throws IOException {
+    write("a/broken-1.0", "");
+    assertEnds(run("restart.upg", on("a", FILES)), FAILED);
+    shell("rm a/broken-1.0; echo corrected > a/conf");
+    assertEnds(session.run("resume"), 0);
+    assertEquals("corrected", read("a/conf"));
+  }
+
+  @Test
+  void aServerThatRewritesItsFileIsOnlyReported() throws IOException {
+    shell("echo 'echo old > conf' >> a/start");
+    assertEnds(run("restart.upg", on("a", FILES)), 0, "so the next start would use that");
+    assertEquals("stop-a start-a", events());
+  }
+
+  @Test
+  void aServerThatTheCommandStartsIsRestartedWithoutASecondCommand() throws IOException {
+    assertEnds(run("restart.upg", on("a", "command=sh start; echo command >> ../events")), 0);
+    assertEquals("stop-a start-a command stop-a start-a", events());
+  }
+
+  @Test
+  void aRestartRefusesAReplacedProgramOfUnknownVersion() throws IOException {
+    shell("rm b/toyd; cp /bin/sh b/toyd");
+    assertEnds(run("restart.upg"), FAILED, "[other-installed-version]", "b/toyd has been replaced since its start");
+    assertEquals("", events());
+    assertEnds(session.run("resume", "--accept", "other-installed-version=the same build"), 0);
+  }
+
+  @Test
+  void aServerThatIsDowngradedDuringItsHealthCheckGetsTheReleaseAgain() throws IOException {
+    editModule("and running_version(node) == none)", "and _read(node, \"running\") == _read(node, \"ill-on\"))");
+    write("a/ill-on", "2.0");
+    assertEnds(upgrade(INSTALL, on("a", "heal_timeout=5s")), FAILED);
+    kill("a");
+    shell("cd a; rm ill-on; echo 1.0 > installed; sh start");
+    assertEnds(session.run("resume"), FAILED, "it reports 1.0");
+    assertEnds(session.run("resume"), FAILED, "upg resume --rerun");
+    assertEnds(session.run("resume", "--rerun"), 0);
+    assertEquals("2.0", read("a/running"));
+  }
+}
