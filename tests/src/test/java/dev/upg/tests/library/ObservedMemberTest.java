@@ -6,6 +6,8 @@ import dev.upg.Thorough;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Somebody else changes a member: its next step follows from what is on the node. */
 @Thorough
@@ -58,5 +60,23 @@ class ObservedMemberTest extends ToyJobs {
     assertEnds(session.run("resume"), FAILED, "upg resume --rerun");
     assertEnds(session.run("resume", "--rerun"), 0);
     assertEquals("2.0", read("a/running"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"command=false, true", "command=false, false", "command=touch broken-2.0, true",
+      "command=touch broken-2.0, false"})
+  void aRollbackIsRefusedIfTheLogShowsAnotherStart(String failure, boolean isStarted) throws IOException {
+    editModule("stop_command: \"sh stop\"", "stop_command: \"sh stop\", log: \"log\"");
+    editModule("action hand_over", """
+        probe version_in(node: Member) -> version? { return _read(node, "installed").version() }
+        fun irreversible(has_run: bool) -> string? { return if has_run then "it converts the data" else none }
+        action hand_over""");
+    write("a/start", "echo starting >> log\n" + read("a/start"));
+    assertEnds(upgrade(INSTALL, on("a", failure)), FAILED);
+    if (isStarted) {
+      shell("cd a; rm -f broken-2.0; sh start");
+      kill("a");
+    }
+    assertEnds(session.run("rollback", "--yes"), isStarted ? 2 : 0, isStarted ? "it converts the data" : "Succeeded");
   }
 }
