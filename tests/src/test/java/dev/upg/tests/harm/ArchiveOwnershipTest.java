@@ -165,6 +165,25 @@ class ArchiveOwnershipTest {
     assertHas(kv.run(REPLACE), "dpkg-query can't read its database");
   }
 
+  @Test
+  void dpkgIsSearchedOnlyIfItListsSuchAPath() throws Exception {
+    kv.shell("""
+        cd ..; mkdir -p dpkg/info dpkg/updates spy
+        printf 'Package: kv-server\\nStatus: install ok installed\\nVersion: 1\\nArchitecture: all\\n' > dpkg/status
+        printf '%s\\n' /usr/bin /usr/bin/kv > dpkg/info/kv-server.list
+        printf '#!/bin/sh\\necho "$1" >> %s/spy/calls; exec /usr/bin/dpkg-query "$@"\\n' "$PWD" > spy/dpkg-query
+        chmod +x spy/dpkg-query
+        """);
+    var above = kv.home().getParent();
+    kv.setPrelude("export DPKG_ADMINDIR='" + above + "/dpkg' PATH='" + above + "/spy':$PATH");
+    assertEquals("", kv.run(PREFLIGHT));
+    assertEquals("--show", kv.shell("sort -u ../spy/calls"));
+    kv.shell("echo \"$(pwd -P)/bin/kv\" >> ../dpkg/info/kv-server.list");
+    assertHas(kv.run(PREFLIGHT), "files of the package kv-server: HOME/bin");
+    kv.shell(": > ../dpkg/info/kv-server.list; echo damaged > ../dpkg/status");
+    assertHas(kv.run(PREFLIGHT), "dpkg-query can't read its database");
+  }
+
   /** It only reads this machine's directories. */
   @ParameterizedTest
   @CsvSource({"/usr, /usr/bin", "/usr/local, /usr/local/bin", "/, /bin", "/usr/bin/.., /usr/bin",
