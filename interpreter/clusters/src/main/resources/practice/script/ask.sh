@@ -57,9 +57,6 @@ answer() {
   exec 3<>"$request/answer"
   read -r code <&3
   exec 3>&-
-  [ ! -s "$request/err" ] || cat "$request/err" >&2
-  # The folder is this process's as long as it lives: `cat` takes its place. One of its own is removed after that.
-  [ "$code" != 0 ] || [ ! -e "$request/owner" ] || exec cat "$request/out"
-  cat "$request/out"
+  . "$request/out"
   exit "$code"
 }

@@ -1,5 +1,6 @@
 package dev.upg.practice;
 
+import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,11 @@ public final class HostProcesses {
 
   /** A zombie is dead: in a container nobody may be there to reap it. */
   public static boolean isAlive(long pid) {
-    return SUPPORTED ? stat(pid).isPresent() : ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isPresent();
+    if (!SUPPORTED) {
+      return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isPresent();
+    }
+    // Only a live process has a working directory, and that is much cheaper to ask for than its state.
+    return new File(PROC + "/" + pid + "/cwd").exists() || stat(pid).isPresent();
   }
 
   /** Kills a process only if it runs in the directory: a PID from a file may be another program's by now. */

@@ -87,7 +87,9 @@ public abstract class HostedCluster implements PracticeCluster {
   protected final SshHosts bringUpHosts(CommandWatcher watcher, boolean direct) throws IOException {
     work = keep(new WorkFolder(direct)).path();
     keep(ScriptFiles.reaper(work));
-    hosts = keep(new SshHosts(layout.hosts().stream().map(SshHosts.Spec::new).toList(), work, watcher, direct));
+    // A model runs thousands of tiny programs, and each would load the caller's locale.
+    var specs = layout.hosts().stream().map(name -> new SshHosts.Spec(name, "127.0.0.1", Map.of("LANG", "C"))).toList();
+    hosts = keep(new SshHosts(specs, work, watcher, direct));
     spool = new Spool(work.resolve("spool"));
     return hosts;
   }

@@ -49,9 +49,8 @@ final class ProcessController extends ScriptServer {
         synchronized (model) {
           model.advanceTo(clock.now());
           var call = Invocation.of(build(words.get(1)), words.subList(2, words.size()), request.input());
-          request.write("out", new Client(model, site).run(call));
+          request.finish(new Client(model, site).run(call), "", 0);
         }
-        request.answer("0");
       }
       default -> {
         keep(request);

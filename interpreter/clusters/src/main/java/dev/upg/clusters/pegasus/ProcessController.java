@@ -64,9 +64,7 @@ final class ProcessController extends ScriptServer {
     var answer = shell
         .run(new ShellRequest(new ServerVersion(words.get(1), words.get(2)), words.get(3), Path.of(words.get(4)),
             request.pid(), words.get(5), complete), starts, Boolean.parseBoolean(words.get(7)));
-    request.write("out", answer.stdout());
-    request.write("err", answer.stderr());
-    request.answer(String.valueOf(answer.code()));
+    request.finish(answer.stdout(), answer.stderr(), answer.code());
   }
 
   private void startServer(Request request) throws IOException {

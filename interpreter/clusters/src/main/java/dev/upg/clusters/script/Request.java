@@ -1,6 +1,7 @@
 package dev.upg.clusters.script;
 
 import dev.upg.practice.HostProcesses;
+import dev.upg.transport.host.ShellQuote;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -19,7 +20,7 @@ import java.util.Optional;
 public final class Request implements AutoCloseable {
   private static final String OWNER = "owner";
   private static final String ANSWER = "answer";
-  private static final List<String> FILES = List.of("words", "in", "out", "err", "stopping", "answered");
+  private static final List<String> FILES = List.of("words", "in", "out", "stopping", "answered");
 
   private final long pid;
   /** Unlike the PID, it never names a later process. */
@@ -88,6 +89,12 @@ public final class Request implements AutoCloseable {
       throw new NoSuchFileException(folder.resolve(file).toString());
     }
     Files.writeString(folder.resolve(file), text);
+  }
+
+  /** Has the {@code answer} of {@code ask.sh} print these and exit. It sources the file, and so starts no process. */
+  public void finish(String stdout, String stderr, int code) throws IOException {
+    write("out", "printf %s " + ShellQuote.word(stderr) + " >&2\nprintf %s " + ShellQuote.word(stdout) + "\n");
+    answer(String.valueOf(code));
   }
 
   public void answer(String line) throws IOException {
