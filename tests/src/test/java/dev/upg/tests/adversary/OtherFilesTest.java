@@ -22,8 +22,8 @@ class OtherFilesTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       CURRENT | 1.0.1 | -     | would start with the files of 1.0.1, but it runs 1.0.0
-      DEAD    | 1.0.1 | 1.0.0 | would start with the files of 1.0.1, but it last ran 1.0.0
-      DEAD    | 1.0.0 | 1.0.1 | would start with the files of 1.0.0, but it last ran 1.0.1
+      DEAD    | 1.0.1 | 1.0.0 | would start with the files of 1.0.1, but upg last saw it run 1.0.0
+      DEAD    | 1.0.0 | 1.0.1 | would start with the files of 1.0.0, but upg last saw it run 1.0.1
       DEAD    | 1.0.0 | -     | which version has opened its data is unknown
       DEAD    | 1.0.0 | 1.0.0 | SUCCEEDED
       CURRENT | 1.0.0 | 1.0.1 | SUCCEEDED

@@ -67,10 +67,7 @@ class ObservedMemberTest extends ToyJobs {
       "command=touch broken-2.0, false"})
   void aRollbackIsRefusedIfTheLogShowsAnotherStart(String failure, boolean isStarted) throws IOException {
     editModule("stop_command: \"sh stop\"", "stop_command: \"sh stop\", log: \"log\"");
-    editModule("action hand_over", """
-        probe version_in(node: Member) -> version? { return _read(node, "installed").version() }
-        fun irreversible(has_run: bool) -> string? { return if has_run then "it converts the data" else none }
-        action hand_over""");
+    declareConversion();
     write("a/start", "echo starting >> log\n" + read("a/start"));
     assertEnds(upgrade(INSTALL, on("a", failure)), FAILED);
     if (isStarted) {
@@ -78,5 +75,39 @@ class ObservedMemberTest extends ToyJobs {
       kill("a");
     }
     assertEnds(session.run("rollback", "--yes"), isStarted ? 2 : 0, isStarted ? "it converts the data" : "Succeeded");
+  }
+
+  @Test
+  void aRestartLeavesAServerAloneThatWasUpgradedInItsTurn() throws IOException {
+    declareConversion();
+    assertEnds(run("restart.upg", on("a", "command=test -e fixed")), FAILED);
+    shell("cd a; touch fixed; echo 2.0 > installed; sh start; echo 1.0 > installed");
+    assertEnds(session.run("resume"), FAILED, "runs 2.0 now, but ran 1.0 before its turn");
+    assertEquals("stop-a start-a", events());
+  }
+
+  @Test
+  void aResumeStartsNoCorrectedVersionOnConvertedData() throws IOException {
+    declareConversion();
+    editModule("probe running_version(node: Member) -> version? { return _read(node, \"running\").find(\".+\")",
+        "probe running_version(node: Member) -> version? { return _read(node, \"running\").find(\"^[12].+\")");
+    assertEnds(run("upgrade.upg", on("a", "version=3.0", "install_command=" + INSTALL, "heal_timeout=5s")), FAILED);
+    assertEnds(session.run("resume", "--set", "version=2.0", "--accept-changes", "--rerun"), FAILED,
+        "3.0 may have opened its data");
+    assertEquals("3.0", read("a/running"));
+  }
+
+  @Test
+  void aRunFailsIfAServerThatWasUpToDateIsDowngraded() throws IOException {
+    shell("echo 2.0 | tee a/installed > a/running");
+    assertEnds(upgrade(INSTALL + "; echo 1.0 > ../a/running", on("a,c")), FAILED,
+        "a runs 1.0, although it had 2.0 at the start");
+  }
+
+  private void declareConversion() throws IOException {
+    editModule("action hand_over", """
+        probe version_in(node: Member) -> version? { return _read(node, "installed").version() }
+        fun irreversible(has_run: bool) -> string? { return if has_run then "it converts the data" else none }
+        action hand_over""");
   }
 }
