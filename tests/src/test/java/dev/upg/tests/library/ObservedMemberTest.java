@@ -104,6 +104,14 @@ class ObservedMemberTest extends ToyJobs {
         "a runs 1.0, although it had 2.0 at the start");
   }
 
+  @Test
+  void aRollbackReturnsAFinishedServerThatHangsLater() throws IOException {
+    assertEnds(upgrade(INSTALL + "; [ ! -e ../a/done ] || { : > ../a/running; exit 1; }; touch done", on("a,b")),
+        FAILED);
+    assertEnds(session.run("rollback", "--yes", "--set", "install_command=" + INSTALL), 0);
+    assertEquals("1.0 1.0", read("a/running") + " " + read("b/running"));
+  }
+
   private void declareConversion() throws IOException {
     editModule("action hand_over", """
         probe version_in(node: Member) -> version? { return _read(node, "installed").version() }
