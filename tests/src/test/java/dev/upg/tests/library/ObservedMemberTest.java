@@ -1,6 +1,8 @@
 package dev.upg.tests.library;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
 import java.io.IOException;
@@ -8,6 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Somebody else changes a member: its next step follows from what is on the node. */
 @Thorough
@@ -88,10 +91,7 @@ class ObservedMemberTest extends ToyJobs {
 
   @Test
   void aResumeStartsNoCorrectedVersionOnConvertedData() throws IOException {
-    declareConversion();
-    editModule("probe running_version(node: Member) -> version? { return _read(node, \"running\").find(\".+\")",
-        "probe running_version(node: Member) -> version? { return _read(node, \"running\").find(\"^[12].+\")");
-    assertEnds(run("upgrade.upg", on("a", "version=3.0", "install_command=" + INSTALL, "heal_timeout=5s")), FAILED);
+    hangOnVersionThree();
     assertEnds(session.run("resume", "--set", "version=2.0", "--accept-changes", "--rerun"), FAILED,
         "3.0 may have opened its data");
     assertEquals("3.0", read("a/running"));
@@ -110,6 +110,35 @@ class ObservedMemberTest extends ToyJobs {
         FAILED);
     assertEnds(session.run("rollback", "--yes", "--set", "install_command=" + INSTALL), 0);
     assertEquals("1.0 1.0", read("a/running") + " " + read("b/running"));
+  }
+
+  @Test
+  void aRestartStartsNoRestoredFilesOnConvertedData() throws IOException {
+    hangOnVersionThree();
+    assertEnds(session.run("abort"), 0);
+    kill("a");
+    write("a/installed", "1.0");
+    assertEnds(run("restart.upg", on("a")), FAILED, "3.0 may have opened its data");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"before_each", "command"})
+  void aServerThatBecomesTheLastOneAsksBeforeItsStart(String failure) throws IOException {
+    declareConversion();
+    editModule("action hand_over", """
+        fun no_return() -> service.NoReturn { return service.NoReturn(at: "last start", needs_approval: true) }
+        action hand_over""");
+    assertEnds(upgrade(INSTALL, on("a", failure + "=test -e DIR/fixed")), FAILED);
+    shell("touch fixed; echo 2.0 | tee b/installed b/running c/installed > c/running");
+    assertTrue(session.run("resume").seen().contains("--approve finalize"));
+    assertFalse(events().contains("start-a"));
+    assertEnds(session.run("resume", "--approve", "finalize"), 0);
+  }
+
+  private void hangOnVersionThree() throws IOException {
+    declareConversion();
+    editModule("_read(node, \"running\").find(\".+\")", "_read(node, \"running\").find(\"^[12].+\")");
+    assertEnds(run("upgrade.upg", on("a", "version=3.0", "install_command=" + INSTALL, "heal_timeout=5s")), FAILED);
   }
 
   private void declareConversion() throws IOException {
