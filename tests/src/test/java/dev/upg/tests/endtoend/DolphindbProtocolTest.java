@@ -4,10 +4,12 @@ import static dev.upg.tests.endtoend.OpenmldbRun.isStep;
 import static dev.upg.tests.endtoend.OpenmldbServiceTest.assertFails;
 import static dev.upg.tests.endtoend.OpenmldbServiceTest.once;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
 import dev.upg.cases.ListJournal;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +53,20 @@ class DolphindbProtocolTest {
           "HActl43: dataSync was 1, is 0");
 
       assertTrue(upgrade.now().healthy());
+    }
+  }
+
+  @Test
+  void noHookRunsWhileTheClusterNeedsTheHost() throws Exception {
+    try (var upgrade = new DolphindbUpgrade()) {
+      var drained = upgrade.home("host-1").resolve("drained");
+      var run = upgrade.run("restart.upg", Map.of("before_each", "touch " + drained),
+          once(event -> event instanceof RunEvent.StepEnded ended && ended.title().startsWith("check that no chunk"),
+              () -> upgrade.control().crash("node45")),
+          "host-1");
+
+      assertFails(run, "node45 is down");
+      assertFalse(Files.exists(drained));
     }
   }
 
