@@ -57,7 +57,8 @@ final class ReportingSteps {
 
   /** These steps begin with this condition themselves, so a caller may leave it out. */
   private static final Map<String, String> CONDITIONS = Map.of("transfer_leadership", "leads(cluster, node)",
-      "try_release", "rollout.release.kind != \"rollback\"", "upgrade_system_tables", "rollout.release.kind == \"upgrade\"");
+      "try_release", "rollout.release.kind != \"rollback\"", "upgrade_system_tables",
+      "rollout.release.kind == \"upgrade\"");
 
   private ReportingSteps() {}
 
@@ -91,13 +92,15 @@ final class ReportingSteps {
     var name = function.name().text();
     var qualified = module.name() + "." + name;
     if (function.result().isPresent()) {
-      var answer = ANSWERS.getOrDefault(qualified, ANSWERS.getOrDefault(name, empty(function.result().get().span().text())));
+      var answer = ANSWERS.getOrDefault(qualified,
+          ANSWERS.getOrDefault(name, empty(function.result().get().span().text())));
       return answer.isEmpty() ? "fail \"ReportingSteps has no answer for " + qualified + "\"" : "return " + answer;
     }
     if (LAST_CHECKS.contains(name)) {
       return "say \"" + LAST_CHECK + "${node.name}\"";
     }
-    var call = "\"" + qualified + function.parameters().stream().flatMap(ReportingSteps::shown).collect(joining(", ", "(", ")")) + "\"";
+    var call = "\"" + qualified
+        + function.parameters().stream().flatMap(ReportingSteps::shown).collect(joining(", ", "(", ")")) + "\"";
     return "if " + CONDITIONS.getOrDefault(name, "true") + " { say " + call
         + (function.kind() == Declaration.Kind.ACTION ? "; pause 1s }" : " }");
   }

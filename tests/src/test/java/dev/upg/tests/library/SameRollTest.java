@@ -65,7 +65,8 @@ class SameRollTest {
   private static final Pattern UPGRADE_ONLY = Pattern.compile(", snapshot[^)]*?(?=, options|, hooks)");
   private static final Pattern ROLLING = Pattern.compile("(?ms)^\\w+\\.preflight\\(.*?^(upgrade\\.)?roll\\(.*?$");
 
-  private static final Map<String, Object> PARAMETERS = Map.of("version", "2.0", "before_each", "leave", "after_each", "join");
+  private static final Map<String, Object> PARAMETERS = Map.of("version", "2.0", "before_each", "leave", "after_each",
+      "join");
   private static final Map<String, Object> OTHER_OPTIONS = Map.of("elect_leaders", "false", "snapshot", "false",
       "snapshot_dir", "elsewhere", "keep_snapshots", "7", "heal_timeout", "7m");
   private static final Library LIBRARY = ReportingSteps.library(CALLS.keySet().stream());
@@ -111,7 +112,8 @@ class SameRollTest {
         && function.body().orElseThrow().statements().getFirst() instanceof Statement.Fail)).isPresent();
   }
 
-  private void assertSame(CheckedProgram own, CheckedProgram ofModule, String database, String down, Map<String, Object> options)
+  private void assertSame(CheckedProgram own, CheckedProgram ofModule, String database, String down,
+      Map<String, Object> options)
       throws IOException {
     var expected = steps(own, database, down, options);
     assertTrue(expected.contains("rolling.stop(n2") && expected.contains("n2: sh -ec join"), expected);
@@ -140,7 +142,8 @@ class SameRollTest {
   private record Step(Instant at, String node, String text) {}
 
   /** Returns a line for each step and command. Last checks in a row count as one. */
-  private String steps(CheckedProgram program, String database, String down, Map<String, Object> options) throws IOException {
+  private String steps(CheckedProgram program, String database, String down, Map<String, Object> options)
+      throws IOException {
     var parameters = new HashMap<>(PARAMETERS);
     parameters.putAll(options);
     parameters.keySet().retainAll(program.declaredParameters().keySet());
@@ -171,7 +174,9 @@ class SameRollTest {
   /** The host of the node that is down is named so. */
   private Path inventory(String database, String down) throws IOException {
     var nodes = Stream.of("n1", "n2", "n3", "n4", "n5", "n6")
-        .map(node -> node + " ansible_host=" + (node.equals(down) ? "down" : node) + " home=/opt/db port=1 config=db.conf\n");
-    return Files.writeString(folder.resolve("hosts.ini"), nodes.collect(Collectors.joining("", "[" + database + "]\n", "")));
+        .map(node -> node + " ansible_host=" + (node.equals(down) ? "down" : node)
+            + " home=/opt/db port=1 config=db.conf\n");
+    return Files.writeString(folder.resolve("hosts.ini"),
+        nodes.collect(Collectors.joining("", "[" + database + "]\n", "")));
   }
 }
