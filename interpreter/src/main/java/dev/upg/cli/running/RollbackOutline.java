@@ -27,7 +27,7 @@ record RollbackOutline(RollbackRequest request, List<Step> steps, List<ClusterSt
         List.of(rollback.program().title() + ", planned from the record (`-v` plans each step)"));
     var byProof = down.stream().collect(Collectors.partitioningBy(
         node -> node.detail().equals(Optional.of(ClusterStatus.Detail.DOWN)),
-        Collectors.mapping(ClusterStatus.Node::name, Collectors.toList())));
+        Collectors.mapping(ClusterStatus.Node::title, Collectors.toList())));
     var proven = byProof.getOrDefault(true, List.of());
     addRow("already down", proven.isEmpty() ? proven : List.of("when the run ended: " + Names.of(proven)), lines);
     addRow("may be down", byProof.getOrDefault(false, List.of()), lines);

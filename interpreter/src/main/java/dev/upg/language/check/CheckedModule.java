@@ -187,6 +187,19 @@ public final class CheckedModule {
     return bound;
   }
 
+  /**
+   * The function that stands for a member of an interface.
+   *
+   * @param sources for each of its parameters, the position of the member's; -1 where its default applies
+   */
+  public record Supplied(CheckedFunction member, CheckedFunction function, List<Integer> sources) {}
+
+  /** Empty unless this is the binding of an interface, and the implementing file supplies this member. */
+  public Optional<Supplied> supplied(String name) {
+    return Optional.ofNullable(bound.isEmpty() ? null : functions.get(name)).flatMap(member -> Optional
+        .ofNullable(bound.get(member)).map(own -> new Supplied(member, own.function(), own.sources())));
+  }
+
   /** For the binding of an interface, the file that implements it; otherwise this module. */
   public CheckedModule host() {
     return host;

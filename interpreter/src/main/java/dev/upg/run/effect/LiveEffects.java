@@ -128,12 +128,13 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
           if (meaning.kind() != ChangeMeaning.Kind.FINALIZES && site.finalizes()) {
             run.ledger().notes().once(new Moment.Finalizing(run.clock().now()), run.ledger());
           }
+          var server = site.changedServer(target.apply(key).or(site::node).orElse(node.name()));
           writeIntent(now -> new Entry.Intent(now, key, Optional.of(node.name()), request.what(),
               at.file().name() + ":" + at.line(),
               job, accept, effect.timeout().toMillis(), onResume.name().toLowerCase(Locale.ROOT),
               site.position().within(),
               effect.title(request, run), Optional.of(request.fingerprint()),
-              meaning, target.apply(key)),
+              meaning, target.apply(key), server),
               key, node, site, at);
         });
     var first = begin.get();

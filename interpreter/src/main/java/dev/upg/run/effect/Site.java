@@ -4,6 +4,7 @@ import dev.upg.language.command.Invocation;
 import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.source.Span;
 import dev.upg.run.journal.Place;
+import dev.upg.run.journal.ServerId;
 import dev.upg.run.state.Position;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +32,12 @@ public interface Site {
 
   /** What a change here does to its server. */
   ChangeMeaning meaning(Span at, Supplier<List<Invocation>> programs);
+
+  /** Which of a node's servers a change here is for; empty if no call around it says so. */
+  Optional<ServerId> changedServer(String node);
+
+  /** The same for a version that is reported here. */
+  Optional<ServerId> reportedServer(String node);
 
   /** Whether a change here is one of the cluster, not of the node that it is sent to. */
   boolean changesCluster();

@@ -50,7 +50,9 @@ public final class Calls {
       return Value.NONE;
     }
     try {
-      return call(function, arguments, call, frame);
+      var result = call(function, arguments, call, frame);
+      frame.program().services().returned(function, result, frame);
+      return result;
     } catch (Failure failure) {
       throw failure.calledAt(call.span());
     }
@@ -114,8 +116,11 @@ public final class Calls {
 
   private static Value interpreted(CheckedFunction function, Declaration.Function declared, Arguments arguments,
       Expression.Call call, Frame frame) {
-    var own = frame.calling(function).called(function.module(), environment(function, arguments, frame))
-        .at(place(function, frame));
+    var own = frame.calling(function).about(function, arguments.values())
+        .called(function.module(), environment(function, arguments, frame)).at(place(function, frame));
+    if (function.signature().kind() == Signature.Kind.PROBE) {
+      frame.program().services().probes(arguments.values(), frame);
+    }
     tellOrigins(function, call, own.environment(), frame);
     new DownNodes(frame).calls(function, arguments.values());
     var inside = function.signature().kind() == Signature.Kind.ACTION ? own : own.looking();

@@ -27,6 +27,8 @@ import dev.upg.run.effect.Site;
 import dev.upg.run.effect.Stopping;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Moment;
+import dev.upg.run.journal.ServerId;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Position;
@@ -59,10 +61,11 @@ public record Frame(Context context, CheckedModule module, Environment environme
    * @param isOfScope whether this is in an {@code enter} or a {@code leave}
    * @param turns the outermost first
    * @param calls the functions and scopes whose code led here, the outermost first. The block of a {@code with} isn't in its scopes
+   * @param about the innermost call that may say which server the work is for
    */
   record Section(Optional<String> step, boolean isDetail, boolean followsSuccess, boolean isOfScope, List<Turn> turns,
-      List<CheckedFunction> calls) {
-    static final Section TOP = new Section(Optional.empty(), false, false, false, List.of(), List.of());
+      List<CheckedFunction> calls, Optional<ServerCall> about) {
+    static final Section TOP = new Section(Optional.empty(), false, false, false, List.of(), List.of(), Optional.empty());
   }
 
   /** A loop's work on an item that is a node, or holds exactly one. */
@@ -107,7 +110,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
   }
 
   /** Inside a function: its module, its names; the node, the step and the shield stay. */
-  Frame called(CheckedModule callee, Environment own) {
+  public Frame called(CheckedModule callee, Environment own) {
     return new Frame(context, callee, own, node, section, shielded, cancelled, watched, deadline, guards, position,
         attended, looks, asking, observation);
   }
@@ -121,7 +124,42 @@ public record Frame(Context context, CheckedModule module, Environment environme
   }
 
   public Frame inCalls(List<CheckedFunction> calls) {
-    return in(new Section(step(), isDetail(), section.followsSuccess(), section.isOfScope(), section.turns(), calls));
+    return in(new Section(step(), isDetail(), section.followsSuccess(), section.isOfScope(), section.turns(), calls, section.about()));
+  }
+
+  /** In a call whose arguments may say which server the work is for. */
+  public Frame about(CheckedFunction function, List<Value> arguments) {
+    if (function.signature().kind().effect() == Effect.PURE) {
+      return this;
+    }
+    return in(new Section(step(), isDetail(), section.followsSuccess(), section.isOfScope(), section.turns(),
+        section.calls(), Optional.of(new ServerCall(function, arguments, section.about()))));
+  }
+
+  /** In a step of {@code rolling} for this node, the server of that member. */
+  public Optional<ServerId> memberServer(String name) {
+    return section.about().flatMap(call -> call.member(name, this));
+  }
+
+  @Override
+  public Optional<ServerId> changedServer(String name) {
+    return recordingOthers(name, section.about().flatMap(call -> call.changed(name, this)));
+  }
+
+  @Override
+  public Optional<ServerId> reportedServer(String name) {
+    return recordingOthers(name, section.about().flatMap(call -> call.reported(name, this)));
+  }
+
+  /** A summary must name the server if its node has others, even if the run ends before their turn. */
+  private Optional<ServerId> recordingOthers(String name, Optional<ServerId> server) {
+    if (server.isPresent()) {
+      var members = program().services().memberNames(name);
+      if (members.stream().anyMatch(other -> !other.equals(server.get().name()))) {
+        ledger().notes().once(new Moment.Hosts(clock().now(), name, members), ledger());
+      }
+    }
+    return server;
   }
 
   public Frame onNode(String name) {
@@ -141,7 +179,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   public Frame inStep(Statement.Step step, String title) {
     return in(new Section(Optional.of(title), isLibraryWork(step), section.followsSuccess(), section.isOfScope(),
-        section.turns(), section.calls()));
+        section.turns(), section.calls(), section.about()));
   }
 
   /** Whether the library does all the work of this step, so that its title says enough. */
@@ -165,7 +203,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   /** @param followsSuccess whether this is the {@code leave} after a block that ran to its end */
   public Frame inScope(boolean followsSuccess) {
-    return in(new Section(step(), isDetail() || isInLibrary(), followsSuccess, true, section.turns(), section.calls()));
+    return in(new Section(step(), isDetail() || isInLibrary(), followsSuccess, true, section.turns(), section.calls(), section.about()));
   }
 
   /** Whether this is in a node's turn or in a scope, where a loop serves that work. */
@@ -322,7 +360,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
     }
     var turns = Stream.concat(section.turns().stream(), Turn.of(loop, item).stream()).toList();
     return inner
-        .in(new Section(step(), isDetail(), section.followsSuccess(), section.isOfScope(), turns, section.calls()));
+        .in(new Section(step(), isDetail(), section.followsSuccess(), section.isOfScope(), turns, section.calls(), section.about()));
   }
 
   /** Interprets a block, with names of its own. */

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public record Program(Bound bound, Map<String, NativeFunction> natives, Environment globals, HomeFolders homes,
     SideBySide sideBySide, Changes changes, Map<Map.Entry<Span, Boolean>, CheckMeaning> checks,
     Function<String, Stream<Discovery.Earlier>> earlier, Optional<DownNodes.Start> down, Doubts doubts,
-    RecentResults results) {
+    RecentResults results, Services services) {
   /** So many nodes are probed at the same time for the items of a list: as many as log in at once. */
   public static final int AT_ONCE = 32;
 
@@ -36,11 +36,11 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
     this(bound, natives, new Environment(), new HomeFolders(bound.program()),
         new SideBySide(atOnce, !bound.program().hasOtherLibrary(), !bound.program().hasOtherLibrary()),
         new Changes(bound.program().module()), new ConcurrentHashMap<>(), node -> Stream.empty(), DownNodes.of(bound),
-        new Doubts(), new RecentResults());
+        new Doubts(), new RecentResults(), new Services());
   }
 
   public Program after(Function<String, Stream<Discovery.Earlier>> runs) {
-    return new Program(bound, natives, globals, homes, sideBySide, changes, checks, runs, down, doubts, results);
+    return new Program(bound, natives, globals, homes, sideBySide, changes, checks, runs, down, doubts, results, services);
   }
 
   /** The most probes that may run at the same time. */
@@ -63,7 +63,7 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
   }
 
   private Program probing(SideBySide how) {
-    return new Program(bound, natives, globals, homes, how, changes, checks, earlier, down, doubts, results);
+    return new Program(bound, natives, globals, homes, how, changes, checks, earlier, down, doubts, results, services);
   }
 
   /** Where a failure of the whole run points. */

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -58,14 +59,56 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
   }
 
   /**
+   * One of several servers on a node.
+   *
+   * @param down whether it had no process when the run ended
+   * @param before its version before the run. {@code version} and {@code changedSince} are as for a {@link Node}
+   */
+  public record Server(String name, boolean mayBeDown, boolean down, Optional<String> before, Optional<String> version,
+      boolean changedSince) {
+    public static Server untouched(String name, boolean mayBeDown) {
+      return new Server(name, mayBeDown, false, Optional.empty(), Optional.empty(), false);
+    }
+  }
+
+  /** Such as {@code db-1 (tablet)}. */
+  public static String title(String node, List<String> servers) {
+    return servers.isEmpty() ? node : node + " (" + String.join(", ", servers) + ")";
+  }
+
+  /**
    * @param version the one seen last; empty when none was seen
    * @param changedSince whether it may run another one by now
    * @param unchanged whether it is done although its loops changed nothing
+   * @param servers empty unless it is known to have several
    */
   public record Node(String name, State state, Optional<String> version, boolean changedSince,
-      @JsonField(written = Written.IF_SET) boolean unchanged, Optional<Detail> detail) {
+      @JsonField(written = Written.IF_SET) boolean unchanged, Optional<Detail> detail,
+      @JsonField(written = Written.IF_SET) List<Server> servers) {
     public Node(String name, State state, Optional<String> version, boolean changedSince, boolean unchanged) {
-      this(name, state, version, changedSince, unchanged, Optional.empty());
+      this(name, state, version, changedSince, unchanged, Optional.empty(), List.of());
+    }
+
+    /** Its name, with the servers that its {@link #label} is about if that says that they may be down. */
+    public String title() {
+      boolean isProven = servers.stream().anyMatch(Server::down);
+      return ClusterStatus.title(name, inQuestion(server -> server.down() || !isProven));
+    }
+
+    /** Its {@link #label} for each server in question: {@code tablet down, nameserver may be down}. */
+    public String labelByServer() {
+      var proven = inQuestion(Server::down);
+      var others = inQuestion(server -> !server.down());
+      if (proven.isEmpty()) {
+        return others.isEmpty() ? label() : String.join(", ", others) + " " + label();
+      }
+      return String.join(", ", proven) + " " + label()
+          + (others.isEmpty() ? "" : ", " + String.join(", ", others) + " " + word());
+    }
+
+    private List<String> inQuestion(Predicate<Server> isWanted) {
+      return servers.stream().filter(server -> state == State.MAY_BE_DOWN && server.mayBeDown() && isWanted.test(server))
+          .map(Server::name).toList();
     }
 
     /** Its state in the terminal. */

@@ -122,9 +122,15 @@ final class Redaction {
     return new ClusterStatus.Health(health.at(), health.passes(), secrets.hide(health.text()));
   }
 
+  private static ClusterStatus.Server of(ClusterStatus.Server server, Secrets secrets) {
+    return new ClusterStatus.Server(secrets.hide(server.name()), server.mayBeDown(), server.down(),
+        server.before().map(secrets::hide), server.version().map(secrets::hide), server.changedSince());
+  }
+
   private static ClusterStatus of(ClusterStatus status, Secrets secrets) {
     return new ClusterStatus(status.nodes().stream().map(node -> new ClusterStatus.Node(node.name(), node.state(), node
-        .version().map(secrets::hide), node.changedSince(), node.unchanged(), node.detail())).toList(),
+        .version().map(secrets::hide), node.changedSince(), node.unchanged(), node.detail(),
+        node.servers().stream().map(server -> of(server, secrets)).toList())).toList(),
         status.settings().stream().map(secrets::hide)
             .toList(),
         status.health().map(health -> of(health, secrets)),

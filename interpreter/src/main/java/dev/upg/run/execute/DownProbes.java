@@ -12,25 +12,42 @@ import dev.upg.run.eval.ClosingChecks;
 import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LookingParts;
+import dev.upg.run.history.Outage;
+import dev.upg.run.journal.ServerId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Collects, for each node, the probes that can show at the end of a run that its server is down. Only its {@link #status} can show it up. Thread-safe. */
 final class DownProbes {
-  private final Map<String, Marked> marked = new ConcurrentHashMap<>();
+  /** By node, one for each of its servers. */
+  private final Map<String, List<Marked>> marked = new ConcurrentHashMap<>();
   private final Map<String, HealthCheck> stopped = new ConcurrentHashMap<>();
-  private final Map<String, StatusProbe> statuses = new ConcurrentHashMap<>();
   private final Map<String, Turn> turns = new ConcurrentHashMap<>();
   private final Map<CheckedFunction, BoundProbe> stoppedProbes = new ConcurrentHashMap<>();
 
   private record Turn(Foreach loop, Frame inside) {}
 
-  /** A probe that is marked {@code @down}. Its answer is certain. */
-  record Marked(String node, BoundProbe probe) implements HealthCheck {
+  /**
+   * A probe that is marked {@code @down}. Its answer is certain.
+   *
+   * @param status the {@code @status} probe of its module, if that is the library's
+   * @param isShared whether its node has other servers
+   */
+  record Marked(String node, ServerId server, BoundProbe probe, Optional<StatusProbe> status, boolean isShared) implements HealthCheck {
+    private boolean replaces(Marked earlier) {
+      return !server.isNamed() || !earlier.server.isNamed()
+          || (server.name().equals(earlier.server.name()) && probe.function().equals(earlier.probe.function()));
+    }
+
+    private Marked shared() {
+      return new Marked(node, server, probe, status, true);
+    }
+
     @Override
     public Frame frame() {
       return probe.frame();
@@ -44,7 +61,8 @@ final class DownProbes {
     @Override
     public Finding ask(Frame readOnly) {
       boolean isDown = probe.call(readOnly).equals(Value.bool(true));
-      return new Finding(isDown ? Optional.of("the server is not running") : Optional.empty(), Set.of());
+      var name = isShared ? server.name() : "the server";
+      return new Finding(isDown ? Optional.of(name + " is not running") : Optional.empty(), Set.of());
     }
   }
 
@@ -71,17 +89,19 @@ final class DownProbes {
         .filter(probe -> probe.arguments().values().stream()
             .anyMatch(argument -> argument instanceof Value.NodeRef given && given.name().equals(node)))
         .ifPresent(probe -> {
-          marked.put(node, new Marked(node, probe));
-          if (LibrarySource.contains(probe.function().declaration().span())) {
-            StatusProbe.of(function.module(), function.signature().parameters(), arguments, frame)
-                .ifPresent(status -> statuses.put(node, status));
-          }
+          var status = StatusProbe.of(function.module(), function.signature().parameters(), arguments, frame)
+              .filter(any -> LibrarySource.contains(probe.function().declaration().span()));
+          var added = new Marked(node, frame.about(function, arguments).memberServer(node).orElse(ServerId.ANY), probe, status, false);
+          marked.merge(node, List.of(added), (earlier, any) -> Stream
+              .concat(earlier.stream().filter(other -> !added.replaces(other)), Stream.of(added)).toList());
         });
   }
 
-  /** The {@code @status} probe of the library's module that has the node's {@code @down} probe. */
-  Optional<StatusProbe> status(String node) {
-    return Optional.ofNullable(statuses.get(node));
+  /** The {@code @status} probe of the library's module that has the server's {@code @down} probe. For an unnamed server, that of the node's last. */
+  Optional<StatusProbe> status(Outage outage) {
+    return marked.getOrDefault(outage.node(), List.of()).reversed().stream()
+        .filter(one -> one.server.overlaps(outage.server()) || one.server.name().equals(outage.server().name()))
+        .findFirst().flatMap(Marked::status);
   }
 
   /** A new call of each module's {@code @stopped} probe. */
@@ -104,11 +124,11 @@ final class DownProbes {
     }
   }
 
-  /** The node's {@code @down} probe. Without one, and if it may be down: the health checks that end its turn, and its wait for the stop. */
+  /** The {@code @down} probe of each of the node's servers. Without one, and if it may be down: the health checks that end its turn, and its wait for the stop. */
   List<HealthCheck> of(String node, boolean mayBeDown) {
     var certain = marked.get(node);
     if (certain != null) {
-      return List.of(certain);
+      return certain.stream().<HealthCheck>map(one -> certain.size() > 1 ? one.shared() : one).toList();
     }
     var checks = new ArrayList<HealthCheck>();
     var turn = turns.get(node);

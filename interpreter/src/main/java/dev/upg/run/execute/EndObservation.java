@@ -37,12 +37,12 @@ final class EndObservation {
     if (limit.isEmpty()) {
       return;
     }
-    var status = undone.flatMap(this::statusProbe);
-    var check = new FinalHealthCheck(run, status.isPresent() ? OBSERVATION : limit.get(), program.atOnce());
+    var statuses = undone.map(this::statusProbes).orElse(List.of());
+    var check = new FinalHealthCheck(run, statuses.isEmpty() ? limit.get() : OBSERVATION, program.atOnce());
     begun = Optional.of(check);
     var cause = failure.diagnostic();
-    if (status.isPresent()) {
-      check.observe(status.get(), gates);
+    if (!statuses.isEmpty()) {
+      check.observe(statuses, gates);
     } else if (outcome == Outcome.SUCCEEDED) {
       // A server that dies after its own check needn't be noticed by those of the nodes behind it.
       check.reportFailing(gates.heldBefore(run.clock().now().minus(JUST_NOW)));
@@ -65,14 +65,14 @@ final class EndObservation {
     return new FinalHealthCheck(run, limit.get(), program.atOnce()).findStopped(probes);
   }
 
-  private Optional<StatusProbe> statusProbe(Frame frame) {
+  private List<StatusProbe> statusProbes(Frame frame) {
     var own = StatusProbe.ofPlaybook(frame);
     if (own.isPresent()
         || frame.module().reachableFunctions().noneMatch(function -> function.marks().has(Mark.Kind.STATUS))) {
-      return own;
+      return own.stream().toList();
     }
     return run.ledger().now()
-        .flatMap(history -> new Retrace(program.bound().program().unit().statements(), frame, history).status());
+        .map(history -> new Retrace(program.bound().program().unit().statements(), frame, history).statuses()).orElse(List.of());
   }
 
   /** Ends the probes, and returns whether they had begun. From any thread. */

@@ -130,8 +130,8 @@ final class Executor implements Interpreter {
   public void versionSeen(String node, Optional<String> before, Optional<String> after, Site site) {
     reporter.report(now -> new RunEvent.VersionSeen(now, node, before, after));
     if (site.position().recorded()) {
-      ledger.write(
-          now -> new Entry.VersionSeen(now, node, before.map(reporter::hideSecrets), after.map(reporter::hideSecrets)));
+      var server = site.reportedServer(node);
+      ledger.write(now -> new Entry.VersionSeen(now, node, before.map(reporter::hideSecrets), after.map(reporter::hideSecrets), server));
     }
   }
 

@@ -16,6 +16,7 @@ import dev.upg.run.history.Outage;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Moment.Health.Kind;
+import dev.upg.run.journal.ServerId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -129,16 +130,16 @@ final class FinalHealthCheck {
     var failing = new LinkedHashMap<String, String>();
     for (int i = ofCluster.size(); i < checks.size(); i++) {
       var node = owners.get(i - ofCluster.size());
-      boolean isCertain = checks.get(i) instanceof DownProbes.Marked;
+      var server = checks.get(i) instanceof DownProbes.Marked marked ? Optional.of(marked.server()) : Optional.<ServerId>empty();
       if (answers.get(i).what == Kind.UNHEALTHY) {
         failing.putIfAbsent(node, answers.get(i).text);
-        run.ledger().write(now -> new Moment.FoundDown(now, node, isCertain));
+        run.ledger().write(now -> new Moment.FoundDown(now, node, server.isPresent(), server.filter(ServerId::isNamed)));
       }
     }
     answers.subList(0, ofCluster.size()).stream().filter(answer -> answer.what == Kind.UNHEALTHY)
         .flatMap(answer -> open.stream().filter(answer.covered::contains)).distinct()
         .filter(node -> !failing.containsKey(node))
-        .forEach(node -> run.ledger().write(now -> new Moment.FoundDown(now, node, false)));
+        .forEach(node -> run.ledger().write(now -> new Moment.FoundDown(now, node, false, Optional.empty())));
     return new Answers(answers.subList(0, ofCluster.size()), failing);
   }
 
@@ -165,26 +166,57 @@ final class FinalHealthCheck {
         : unknown(text + " holds, but doesn't cover " + Names.of(missed));
   }
 
-  /** Reports and records each server's version, and the cluster's health. */
-  void observe(StatusProbe probe, HealthGates gates) {
-    var answers = askWithNodes(List.of(probe), List.of(), gates);
-    var status = answers.ofCluster.getFirst();
-    var answer = answers.outweighing(status);
-    var versions = status.what == Kind.HEALTH_UNKNOWN ? Map.<String, String>of() : probe.versions();
-    var ledger = run.ledger();
-    var reporter = run.reporter();
-    versions.entrySet().stream()
-        .filter(server -> run.hosts().addresses().containsKey(server.getKey()) && !server.getValue().isEmpty())
-        .forEach(server -> ledger.write(now -> new Entry.VersionSeen(now, server.getKey(), Optional.empty(),
-            Optional.of(reporter.hideSecrets(server.getValue())))));
+  /** Reports and records each server's version, and the health of each module's cluster. */
+  void observe(List<StatusProbe> probes, HealthGates gates) {
+    var answers = askWithNodes(List.copyOf(probes), List.of(), gates);
+    var answer = answers.outweighing(ofStatuses(probes, answers.ofCluster));
+    var answered = IntStream.range(0, probes.size()).filter(at -> answers.ofCluster.get(at).what != Kind.HEALTH_UNKNOWN)
+        .mapToObj(probes::get).toList();
+    answered.forEach(this::recordVersions);
+    var versions = versions(answered, probes.size() > 1);
     if (answer.what == Kind.HEALTHY && !versions.containsValue("")) {
-      ledger.write(now -> new Moment.AllUp(now));
+      var unasked = run.ledger().state().outages().stream()
+          .filter(outage -> probes.stream().noneMatch(probe -> probe.covers(outage)))
+          .map(outage -> new Moment.AllUp.Unasked(outage.node(), outage.server())).toList();
+      run.ledger().write(now -> new Moment.AllUp(now, unasked));
     }
     record(answer);
     var passes = answer.what == Kind.HEALTH_UNKNOWN
         ? Optional.<Boolean>empty()
         : Optional.of(answer.what == Kind.HEALTHY);
-    reporter.report(now -> new RunEvent.Observed(now, versions, new ClusterStatus.Health(now, passes, answer.text())));
+    run.reporter().report(now -> new RunEvent.Observed(now, versions, new ClusterStatus.Health(now, passes, answer.text())));
+  }
+
+  /** The worst answer counts. If there are several, each is named by its module. */
+  private static Answer ofStatuses(List<StatusProbe> probes, List<Answer> answers) {
+    if (probes.size() == 1) {
+      return answers.getFirst();
+    }
+    var worst = Stream.of(Kind.UNHEALTHY, Kind.HEALTH_UNKNOWN)
+        .filter(kind -> answers.stream().anyMatch(answer -> answer.what == kind)).findFirst().orElse(Kind.HEALTHY);
+    return new Answer(worst,
+        IntStream.range(0, probes.size()).filter(at -> answers.get(at).what == worst)
+            .mapToObj(at -> probes.get(at).module().name() + ": " + answers.get(at).text)
+            .collect(Collectors.joining("; ")),
+        Set.of());
+  }
+
+  private void recordVersions(StatusProbe probe) {
+    probe.versions().forEach((node, version) -> {
+      if (run.hosts().addresses().containsKey(node) && !version.isEmpty()) {
+        run.ledger().write(now -> new Entry.VersionSeen(now, node, Optional.empty(),
+            Optional.of(run.reporter().hideSecrets(version)), probe.server(node)));
+      }
+    });
+  }
+
+  private static Map<String, String> versions(List<StatusProbe> probes, boolean namesModules) {
+    var versions = new LinkedHashMap<String, String>();
+    for (var probe : probes) {
+      probe.versions()
+          .forEach((server, version) -> versions.put(namesModules ? server + " " + probe.module().name() : server, version));
+    }
+    return versions;
   }
 
   /** Reports the checks of nodes that no longer hold or can't be made; not those for which there was no time. */

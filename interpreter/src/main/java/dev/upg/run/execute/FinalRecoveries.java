@@ -8,17 +8,16 @@ import dev.upg.run.journal.Place;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * The servers whose turn has failed before its health check, and that lack nothing else to be up. The check at the end of the run can make up for it.
  *
- * @param started by node, the probe that shows whether a started server at least responds
+ * @param started by node, the probes that show whether its started servers at least respond
  * @param probes must pass too, because the library adds its own checks to a module's gate
  */
-record FinalRecoveries(List<Outage> outages, Map<String, StatusProbe> started, List<StatusProbe> probes) {
+record FinalRecoveries(List<Outage> outages, Map<String, List<StatusProbe>> started, List<StatusProbe> probes) {
   static final FinalRecoveries NONE = new FinalRecoveries(List.of(), Map.of(), List.of());
 
   static FinalRecoveries of(RunServices run, HealthGates gates) {
@@ -29,22 +28,23 @@ record FinalRecoveries(List<Outage> outages, Map<String, StatusProbe> started, L
     }
     Predicate<Outage> hasStarted = outage -> outage.state() == Availability.STARTED
         && !state.isUnchecked(outage.since());
-    var started = new LinkedHashMap<String, StatusProbe>();
-    state.down(hasStarted)
-        .forEach(node -> gates.downProbes().status(node).ifPresent(probe -> started.put(node, probe)));
-    state.down(hasStarted.negate()).forEach(started::remove);
+    var downProbes = gates.downProbes();
+    var started = new LinkedHashMap<String, List<StatusProbe>>();
+    state.down(hasStarted).forEach(node -> started.put(node, state.outages().stream()
+        .filter(outage -> outage.node().equals(node)).flatMap(outage -> downProbes.status(outage).stream()).toList()));
+    state.down(outage -> !hasStarted.test(outage) || downProbes.status(outage).isEmpty()).forEach(started::remove);
     var outages = state.outages().stream()
         .filter(outage -> outage.state() == Availability.IN_DOUBT || hasStarted.test(outage))
-        .filter(outage -> !gates.hasRejected(outage.node()) && gates.downProbes().status(outage.node()).isPresent())
+        .filter(outage -> !gates.hasRejected(outage.node()) && downProbes.status(outage).isPresent())
         .toList();
-    var probes = outages.stream().flatMap(outage -> gates.downProbes().status(outage.node()).stream());
-    return new FinalRecoveries(outages, started, Stream.concat(probes, started.values().stream()).distinct().toList());
+    var probes = outages.stream().flatMap(outage -> downProbes.status(outage).stream());
+    return new FinalRecoveries(outages, started, Stream.concat(probes, started.values().stream().flatMap(List::stream)).distinct().toList());
   }
 
   /** Call it once the probes were asked, whether or not they have passed. */
   void writeResponding(RunServices run) {
-    started.forEach((node, probe) -> {
-      if (!probe.versions().getOrDefault(node, "").isEmpty()) {
+    started.forEach((node, own) -> {
+      if (own.stream().noneMatch(probe -> probe.versions().getOrDefault(node, "").isEmpty())) {
         run.ledger().write(now -> new Moment.FoundResponding(now, node));
       }
     });
@@ -55,9 +55,6 @@ record FinalRecoveries(List<Outage> outages, Map<String, StatusProbe> started, L
     if (probes.stream().anyMatch(probe -> probe.versions().containsValue(""))) {
       return;
     }
-    for (var outage : outages) {
-      var items = Optional.of(outage.items().stream().sorted().toList());
-      run.ledger().write(now -> new Moment.Up(now, outage.node(), items));
-    }
+    outages.forEach(outage -> run.ledger().write(outage::ended));
   }
 }

@@ -99,7 +99,7 @@ final class HealthGates {
             .filter(nodes::contains).forEach(recovering::add);
       }
       if (result.equals(Value.NOTHING) && !frame.isInLibrary()) {
-        new Recoveries(frame, Proofs.of(function), nodes, false).write();
+        new Recoveries(frame, Proofs.of(function), nodes, false, CheckedServers.ofGate(function, arguments, frame)).write();
       }
       return result;
     }
@@ -118,7 +118,7 @@ final class HealthGates {
         && gate.withoutExceptions().arguments().equals(arguments)) {
       var checked = new HashSet<>(HealthCheck.probed(frame));
       frame.node().filter(gate.singledOut()::contains).ifPresent(checked::add);
-      new Recoveries(frame, Proofs.of(function), gate.covered(checked), false).write();
+      new Recoveries(frame, Proofs.of(function), gate.covered(checked), false, CheckedServers.ofGate(function, arguments, frame)).write();
       frame.node().filter(recovering::remove)
           .ifPresent(node -> run.ledger().write(now -> new Moment.Recovered(now, node)));
     }
@@ -168,10 +168,11 @@ final class HealthGates {
     }
     var term = Term.of(condition, frame.module());
     var probed = HealthCheck.probed(frame);
+    var servers = new CheckedServers(frame, term);
     if (frame.meaning(condition, value).suggestsUp() && term.reaches(HealthGates::isNodeGate)) {
       // A condition can hold without calling its gate, or because that has failed.
       Stream.concat(probed.stream(), frame.node().stream()).distinct().filter(passed::containsKey)
-          .forEach(node -> new Recoveries(frame, passed.getOrDefault(node, Proof.NONE), Set.of(node), false).write());
+          .forEach(node -> new Recoveries(frame, passed.getOrDefault(node, Proof.NONE), Set.of(node), false, servers).write());
     }
     // A probe may still fail after a `require` in it.
     if (!frame.looks() || Proofs.waits(check)) {
@@ -184,7 +185,7 @@ final class HealthGates {
       if (proof == Proof.NONE && usesLambdas && !probed.isEmpty() && Proofs.waits(check)) {
         proof = Proof.WEAK;
       }
-      new Recoveries(frame, proof, !frame.isInLibrary() && Proofs.toleratesSome(term) ? Set.of() : probed, true)
+      new Recoveries(frame, proof, !frame.isInLibrary() && Proofs.toleratesSome(term) ? Set.of() : probed, true, servers)
           .write();
     }
   }
@@ -192,8 +193,8 @@ final class HealthGates {
   /** A command or a call has completed as a statement of its own. */
   void completed(Expression statement, Frame frame) {
     if (!frame.isInLibrary() && !frame.looks() && !run.ledger().state().outages().isEmpty()) {
-      var proof = Proofs.ofCompleted(Term.of(statement, frame.module()));
-      new Recoveries(frame, proof, HealthCheck.probed(frame), true).write();
+      var term = Term.of(statement, frame.module());
+      new Recoveries(frame, Proofs.ofCompleted(term), HealthCheck.probed(frame), true, new CheckedServers(frame, term)).write();
     }
   }
 

@@ -3,7 +3,6 @@ package dev.upg.run.execute;
 import dev.upg.language.meaning.Availability.Proof;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.history.Outage;
-import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import java.util.Optional;
 import java.util.Set;
@@ -13,13 +12,13 @@ import java.util.Set;
  *
  * @param checked the nodes that it has probed, or that its mark names
  * @param isOfItem whether it also counts for the loop's item, wherever it has probed
+ * @param servers those of a node that it is about
  */
-record Recoveries(Frame frame, Proof proof, Set<String> checked, boolean isOfItem) {
+record Recoveries(Frame frame, Proof proof, Set<String> checked, boolean isOfItem, CheckedServers servers) {
   void write() {
     for (var outage : frame.ledger().state().outages()) {
-      if (outage.state().isUpAfter(proof) && follows(outage) && covers(outage)) {
-        var items = Optional.of(outage.items().stream().sorted().toList());
-        frame.ledger().write(now -> new Moment.Up(now, outage.node(), items));
+      if (outage.state().isUpAfter(proof) && follows(outage) && covers(outage) && servers.includes(outage)) {
+        frame.ledger().write(outage::ended);
       }
     }
   }

@@ -1,6 +1,7 @@
 package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.CheckedModule;
 import dev.upg.language.library.LibrarySource;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
@@ -65,7 +66,7 @@ final class Retrace implements Interpreter, Effects {
   private final Set<Place> followed = new HashSet<>();
 
   private final Map<String, Optional<Value>> secrets = new HashMap<>();
-  private Optional<StatusProbe> status = Optional.empty();
+  private final Map<CheckedModule, StatusProbe> statuses = new LinkedHashMap<>();
 
   /** The {@code always} of a {@code try} that was interrupted. */
   record Always(Block block, Frame frame) {}
@@ -342,22 +343,24 @@ final class Retrace implements Interpreter, Effects {
         .flatMap(answer -> effect.value(answer, at)).orElseThrow(() -> new NotKnown(""));
   }
 
-  /** That of the first module that the run has called and that has one. */
-  Optional<StatusProbe> status() {
-    return status;
+  /** That of each module that the run has called and that has one. */
+  List<StatusProbe> statuses() {
+    return List.copyOf(statuses.values());
   }
 
   @Override
   public Value call(CheckedFunction function, List<Value> arguments, Expression.Call call, Frame frame,
       Supplier<Value> body) {
-    status = status
-        .or(() -> StatusProbe.of(function.module(), function.signature().parameters(), arguments, frame.in(live)));
-    boolean wasBound = status.isPresent();
+    var module = function.module().host();
+    if (!statuses.containsKey(module)) {
+      StatusProbe.of(function.module(), function.signature().parameters(), arguments, frame.in(live))
+          .ifPresent(status -> statuses.put(module, status));
+    }
+    var wereBound = Set.copyOf(statuses.keySet());
     var result = body.get();
     // The function that builds the probe's argument may have passed it to another before it was complete.
-    if (!wasBound && status.isPresent() && status.get().takes(function.signature().result())) {
-      status = Optional.empty();
-    }
+    statuses.values()
+        .removeIf(status -> !wereBound.contains(status.module()) && status.takes(function.signature().result()));
     return result;
   }
 

@@ -8,6 +8,9 @@ import dev.upg.language.type.Type;
 import dev.upg.language.value.Value;
 import dev.upg.run.eval.CheckNames;
 import dev.upg.run.eval.Frame;
+import dev.upg.run.history.Outage;
+import dev.upg.run.journal.ServerId;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +35,24 @@ final class StatusProbe implements HealthCheck {
   static Optional<StatusProbe> of(CheckedModule module, List<Signature.Parameter> parameters, List<Value> values,
       Frame frame) {
     return BoundProbe.of(Mark.Kind.STATUS, module, parameters, values, frame).map(StatusProbe::new);
+  }
+
+  /** The module whose servers it asks. */
+  CheckedModule module() {
+    return probe.function().module().host();
+  }
+
+  /** Whether it has asked a server that may be down. Only one that is known to be another module's, or the playbook's own, is left out. */
+  boolean covers(Outage outage) {
+    var services = frame().context().program().services();
+    return module().isPlaybook() || !services.knows(outage.node(), outage.server())
+        || !Collections.disjoint(module().reachableModules(), services.modules(outage.node(), outage.server()));
+  }
+
+  /** Its server on a node, if it is known to have just one. */
+  Optional<ServerId> server(String node) {
+    var members = frame().context().program().services().members(node, probe.function().module());
+    return members.size() == 1 ? Optional.of(members.getFirst()) : Optional.empty();
   }
 
   boolean takes(Type type) {

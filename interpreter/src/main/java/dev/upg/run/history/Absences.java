@@ -20,6 +20,11 @@ final class Absences {
 
   private final List<Period> periods = new ArrayList<>();
   private final Map<String, Period> latest = new HashMap<>();
+  private final Outages outages;
+
+  Absences(Outages outages) {
+    this.outages = outages;
+  }
 
   void began(ChangeAttempt change) {
     var meaning = change.intent.meaning();
@@ -45,7 +50,7 @@ final class Absences {
 
   void apply(Entry entry) {
     switch (entry) {
-      case Moment.Up up -> latestOf(up.node()).ifPresent(period -> endIfOpen(period, up.at()));
+      case Moment.Up up when outages.on(up.node()).noneMatch(left -> left.server().isNamed()) -> latestOf(up.node()).ifPresent(period -> endIfOpen(period, up.at()));
       case Moment.AllUp all -> latest.values().forEach(period -> endIfOpen(period, all.at()));
       case Moment.Recovered recovered ->
         latestOf(recovered.node()).ifPresent(period -> period.end = Optional.of(recovered.at()));

@@ -3,6 +3,7 @@ package dev.upg.run.history;
 import dev.upg.language.value.Value;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
+import dev.upg.run.journal.ServerId;
 import dev.upg.run.journal.Step;
 import java.time.Instant;
 import java.util.Optional;
@@ -71,6 +72,11 @@ final class ChangeAttempt {
   /** The node whose server it would take down. */
   String server() {
     return intent.target().or(() -> node.isEmpty() ? actsOn() : Optional.of(node)).orElse("");
+  }
+
+  /** Which of that node's servers it is for. */
+  ServerId serverId() {
+    return intent.server().orElse(ServerId.ANY);
   }
 
   /** The one definition of "may have reached its node". */

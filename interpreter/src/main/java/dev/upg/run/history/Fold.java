@@ -29,7 +29,7 @@ final class Fold {
   final Reopening reopening = new Reopening(tree);
   final RemainingNodes remaining = new RemainingNodes(tree);
   final Outages outages = new Outages();
-  final Absences absences = new Absences();
+  final Absences absences = new Absences(outages);
   final Nodes nodes = new Nodes(outages);
   final FormerStates former = new FormerStates();
   final Remarks remarks = new Remarks();
@@ -106,7 +106,7 @@ final class Fold {
       case Moment.MachineSeen seen -> machines.put(seen.node(), Machine.of(seen));
       case Moment.Accepted finding -> accepted.add(Caveats.accepted(finding));
       case Moment.WentDown down -> outages.wentDown(down.node());
-      case Moment.AllUp all -> outages.clear();
+      case Moment.AllUp all -> outages.allUp(all);
       case Entry.Began process -> scopes.forEach(scope -> scope.failure = "");
       case Entry.Ended end when end.outcome().equals("succeeded") || end.outcome().equals("aborted") ->
         remaining.clear();

@@ -7,6 +7,7 @@ import dev.upg.run.event.ClusterStatus.State;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
+import dev.upg.run.journal.ServerId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -46,8 +47,8 @@ final class Nodes {
     boolean isToReturn;
     boolean isExcluded;
     boolean isGivenUp;
-    Optional<String> version = Optional.empty();
-    int versionIndex = PlaceState.NEVER;
+    final SeenVersion version = new SeenVersion();
+    final NodeServers servers = new NodeServers();
 
     Work(String name) {
       this.name = name;
@@ -92,21 +93,24 @@ final class Nodes {
         node.isFoundDown &= !process.how().equals("resume");
         node.isKnownDown = false;
         node.isResponding = false;
+        node.servers.forgetFindings(node.isFoundDown);
       });
       case Entry.Ended end -> hasSucceeded = end.outcome().equals("succeeded");
       case Moment.FoundDown found -> {
         work(found.node()).isFoundDown = true;
         work(found.node()).isKnownDown |= found.isCertain();
+        found.server().ifPresent(id -> work(found.node()).servers.foundDown(id, found.isCertain()));
       }
+      case Moment.Hosts hosts -> Optional.ofNullable(all.get(hosts.node())).ifPresent(node -> node.servers.hosts(hosts.servers()));
       case Moment.FoundResponding found -> work(found.node()).isResponding = true;
-      case Moment.AllUp up -> all.values().forEach(node -> node.isFoundDown = false);
+      case Moment.AllUp up -> all.values().forEach(node -> {
+        node.isFoundDown = false;
+        node.servers.forgetFindings(false);
+      });
       case Entry.VersionSeen seen -> {
         var node = work(seen.node());
-        // A resume reports the former version again, from the journal.
-        if (seen.after().isPresent() || !seen.before().equals(node.version)) {
-          node.version = seen.after().or(seen::before);
-          node.versionIndex = index;
-        }
+        node.version.apply(seen, index);
+        seen.server().ifPresent(id -> node.servers.seen(id, seen, index));
       }
       case Moment.Up up -> {
         if (all.containsKey(up.node()) && outages.isDown(up.node())) {
@@ -146,6 +150,7 @@ final class Nodes {
     key.itemNames().filter(all::containsKey).skip(key.isOfScope() ? 0 : 1)
         .forEach(name -> work(name).indirect.add(change));
     var owner = around(key).or(() -> change.actsOn().map(all::get));
+    change.intent.server().ifPresent(id -> beganOn(id, change));
     serverOf(change).ifPresent(node -> outages.began(change, node));
     // What a scope sets and restores is no work on its node, unless it is marked.
     if (owner.isPresent() && (meaning.isDisrupts() || !key.isOfScope())) {
@@ -155,6 +160,27 @@ final class Nodes {
         change.intent.target().map(all::get).orElse(owner.get()).takedowns.add(change);
       }
     }
+  }
+
+  private void beganOn(ServerId id, ChangeAttempt change) {
+    change.intent.target().or(() -> serverOf(change)).map(all::get).ifPresent(node -> {
+      if (change.intent.meaning().transition().isStart() && !node.servers.wasDown(id)) {
+        outages.move(node.name, id).ifPresent(former -> node.servers.moved(former, id));
+      }
+      node.servers.changed(id, change);
+    });
+  }
+
+  /** How messages name a server of a node. */
+  String title(String node, ServerId server) {
+    var work = all.get(node);
+    return work == null || !server.isNamed() || servers(work).isEmpty()
+        ? node
+        : ClusterStatus.title(node, List.of(work.servers.title(server)));
+  }
+
+  private List<ClusterStatus.Server> servers(Work node) {
+    return node.servers.states(outages.on(node.name).map(Outage::server).toList(), node.changes);
   }
 
   /** The node of the loop around a change, or the one that its item holds, or else the one that runs it. */
@@ -215,10 +241,7 @@ final class Nodes {
     } else if (state == State.NOT_TOUCHED && node.isToReturn && !node.isExcluded) {
       detail = Optional.of(Detail.NOT_ROLLED_BACK);
     }
-    boolean isVersionOutdated = node.changes.stream().anyMatch(
-        change -> change.wasSent() && change.index > node.versionIndex && !change.intent.meaning().onlyPrepares());
-    var status = new ClusterStatus.Node(node.name, state, node.version, isVersionOutdated, isIdle && !node.isChanged,
-        detail);
+    var status = new ClusterStatus.Node(node.name, state, node.version.last(), node.version.isOutdatedBy(node.changes), isIdle && !node.isChanged, detail, servers(node));
     var changes = new LinkedHashMap<Place, Change>();
     node.attempts.stream().filter(ChangeAttempt::wasSent).forEach(one -> changes.putLast(one.key, one.change));
     return new NodeState(status, isFinished, Optional.ofNullable(node.lastTurn), node.isExcluded,

@@ -8,6 +8,7 @@ import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
+import dev.upg.run.journal.ServerId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,12 +23,13 @@ import java.util.stream.Stream;
 
 /**
  * The one record of who is down. It keeps each server's changes since it was last known to be up, and derives its {@link Availability} from
- * those that were sent. A {@link Moment.Up} ends that list.
+ * those that were sent. A {@link Moment.Up} ends that list. The servers of one node are told apart by their {@link ServerId}, and by the loop items
+ * inside its turn.
  */
 final class Outages {
   private record Step(ChangeAttempt change, Transition transition) {}
 
-  private record Server(String node, Set<String> items, List<Step> steps) {
+  private record Server(String node, ServerId id, Set<String> items, List<Step> steps) {
     Optional<Outage> outage() {
       var state = Availability.UP;
       var cause = Place.ROOT;
@@ -46,7 +48,7 @@ final class Outages {
       }
       return state == Availability.UP
           ? Optional.empty()
-          : Optional.of(new Outage(node, items, state, cause, since, mayServe));
+          : Optional.of(new Outage(node, id, items, state, cause, since, mayServe));
     }
 
     Availability state() {
@@ -128,7 +130,12 @@ final class Outages {
     boolean isOwnTurn = key.itemNames().anyMatch(node::equals);
     // A mark that names the node from another's turn says nothing of its items.
     var items = isOwnTurn || step.change.intent.target().isEmpty() ? items(key, node) : Set.<String>of();
-    var concerned = of(node).filter(server -> overlap(server.items, items)).toList();
+    var id = step.change.serverId();
+    if (id.isNamed() && step.transition.beginsOutage()) {
+      // The check of this server also settles the unknown commands before its stop.
+      identify(node, id, server -> !server.id.isNamed() && server.items.equals(items) && !server.state().isOutage());
+    }
+    var concerned = of(node).filter(server -> overlap(server.items, items) && server.id.overlaps(id)).toList();
     if (key.isOfScope() && !step.transition.beginsOutage()) {
       concerned.stream().filter(server -> server.state().isOutage()).forEach(server -> server.steps.add(step));
       return;
@@ -138,10 +145,23 @@ final class Outages {
       begunIn.computeIfAbsent(step.change.branch, item -> new ArrayList<>()).add(node);
     }
     if (concerned.isEmpty()
-        || (step.transition.beginsOutage() && concerned.stream().noneMatch(server -> server.items.equals(items)))) {
+        || (step.transition.beginsOutage() && concerned.stream().noneMatch(server -> server.items.equals(items) && server.id.equals(id)))) {
       servers.computeIfAbsent(node, name -> new ArrayList<>())
-          .add(new Server(node, items, new ArrayList<>(List.of(step))));
+          .add(new Server(node, id, items, new ArrayList<>(List.of(step))));
     }
+  }
+
+  private void identify(String node, ServerId id, Predicate<Server> isIt) {
+    Optional.ofNullable(servers.get(node)).ifPresent(all -> all
+        .replaceAll(server -> isIt.test(server) ? new Server(node, id, server.items, server.steps) : server));
+  }
+
+  /** Takes a server that starts for the first time for the stopped one of its name, and returns that one's former ID. */
+  Optional<ServerId> move(String node, ServerId to) {
+    var from = of(node).filter(server -> server.id.name().equals(to.name()) && server.state().lacksStart())
+        .map(Server::id).findFirst();
+    from.ifPresent(id -> identify(node, to, server -> server.id.equals(id)));
+    return from;
   }
 
   void held(Entry.Gate gate) {
@@ -175,7 +195,8 @@ final class Outages {
   }
 
   void up(Moment.Up up) {
-    end(up.node(), server -> up.items().map(items -> server.items.equals(Set.copyOf(items))).orElse(true));
+    end(up.node(), server -> up.items().map(items -> server.items.equals(Set.copyOf(items))).orElse(true)
+        && up.server().map(server.id::equals).orElse(true));
   }
 
   /** The work on a node has ended. That settles its unknown commands, but no outage. */
@@ -199,8 +220,9 @@ final class Outages {
     servers.computeIfPresent(node, (name, all) -> all.removeIf(isUp) && all.isEmpty() ? null : all);
   }
 
-  void clear() {
-    servers.clear();
+  void allUp(Moment.AllUp up) {
+    List.copyOf(servers.keySet())
+        .forEach(node -> end(node, server -> !up.except().contains(new Moment.AllUp.Unasked(node, server.id))));
   }
 
   private Stream<Server> of(String node) {
@@ -217,7 +239,7 @@ final class Outages {
 
   /** Whether a server that this change is for may be running, although it isn't known to be up. */
   boolean mayServe(ChangeAttempt change) {
-    return on(change.server()).anyMatch(outage -> outage.mayServe() && outage.concerns(change.key));
+    return on(change.server()).anyMatch(outage -> outage.mayServe() && outage.concerns(change.key) && outage.server().overlaps(change.serverId()));
   }
 
   Stream<Outage> all() {

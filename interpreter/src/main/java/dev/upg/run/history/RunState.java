@@ -238,7 +238,8 @@ public final class RunState {
         .forEach(repeat -> repeats.put(repeat.intent, since.stream()
             .filter(
                 later -> repeat.key.isBefore(later.key) && (repeat.branch.isItem() || later.index < repeat.droppedAt))
-            .map(ChangeAttempt::server).filter(node -> !node.equals(repeat.server())).distinct().toList()));
+            .filter(later -> !later.server().equals(repeat.server()) || !later.serverId().overlaps(repeat.serverId()))
+            .map(later -> fold.nodes.title(later.server(), later.serverId())).distinct().toList()));
     repeats.values().removeIf(List::isEmpty);
     return repeats;
   }
@@ -253,6 +254,12 @@ public final class RunState {
   public List<String> mayBeDown() {
     return nodes(false).stream().filter(node -> node.isGivenUp() || node.status().state() == State.MAY_BE_DOWN)
         .map(NodeState::name).toList();
+  }
+
+  /** How messages name a node that may be down: with its servers in question, if it has several. */
+  public List<String> titles(List<String> down) {
+    var titles = nodes(false).stream().collect(Collectors.toMap(NodeState::name, node -> node.status().title()));
+    return down.stream().map(node -> titles.getOrDefault(node, node)).toList();
   }
 
   // Scopes
@@ -319,7 +326,7 @@ public final class RunState {
   private Health doubted(Health last) {
     var down = mayBeDown();
     return last.passes().orElse(false) && !down.isEmpty()
-        ? new Health(last.at(), Optional.empty(), last.text() + " holds, but " + Names.of(down) + " may be down")
+        ? new Health(last.at(), Optional.empty(), last.text() + " holds, but " + Names.of(titles(down)) + " may be down")
         : last;
   }
 

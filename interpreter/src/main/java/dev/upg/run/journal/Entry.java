@@ -87,14 +87,22 @@ public sealed interface Entry {
    * @param request the fingerprint of what is sent; formats 1 and 2 have none
    * @param meaning what it does to its server
    * @param target the node that the marked function was called for, which needn't be the loop's
+   * @param server which of that node's servers it is for; empty if nothing says so, and up to 0.4.0
    */
   record Intent(Instant at, Place key, Optional<String> node, String what, String where, Optional<String> job,
       List<String> accept, long timeoutMillis, String onResume, Optional<Place> within, Optional<String> comment,
-      Optional<String> request, ChangeMeaning meaning, Optional<String> target) implements Entry {
+      Optional<String> request, ChangeMeaning meaning, Optional<String> target, Optional<ServerId> server) implements Entry {
+    public Intent(Instant at, Place key, Optional<String> node, String what, String where, Optional<String> job,
+        List<String> accept, long timeoutMillis, String onResume, Optional<Place> within, Optional<String> comment,
+        Optional<String> request, ChangeMeaning meaning, Optional<String> target) {
+      this(at, key, node, what, where, job, accept, timeoutMillis, onResume, within, comment, request, meaning, target,
+          Optional.empty());
+    }
+
     /** The same change at another place. */
     public Intent moved(Place to, Optional<Place> settledBy) {
       return new Intent(at, to, node, what, where, job, accept, timeoutMillis, onResume, settledBy, comment, request,
-          meaning, target);
+          meaning, target, server);
     }
 
     /** In one line: the comment that a script begins with, else all of it. */
@@ -268,8 +276,12 @@ public sealed interface Entry {
   /** Lets {@link Moment} have a file of its own, without a list of all entries here. */
   sealed interface Unplaced extends Entry permits Moment {}
 
-  /** A node's version, before or after. */
-  record VersionSeen(Instant at, String node, Optional<String> before, Optional<String> after) implements Entry {}
+  /** The version of a node, or of one of its servers, before or after. */
+  record VersionSeen(Instant at, String node, Optional<String> before, Optional<String> after, Optional<ServerId> server) implements Entry {
+    public VersionSeen(Instant at, String node, Optional<String> before, Optional<String> after) {
+      this(at, node, before, after, Optional.empty());
+    }
+  }
 
   /**
    * The process ended the run in order.

@@ -1,6 +1,7 @@
 package dev.upg.run.journal;
 
 import dev.upg.language.meaning.Availability;
+import dev.upg.run.json.JsonField;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,8 +35,12 @@ public sealed interface Moment extends Entry.Unplaced {
   /** The run was asked to stop. */
   record Stopping(Instant at, String by) implements Moment {}
 
-  /** A check has found a server up again. {@code items} say which server of the node; without them, all are up. */
-  record Up(Instant at, String node, Optional<List<String>> items) implements Moment {}
+  /** A check has found a server up again. {@code items} and {@code server} say which of the node; without them, all are up. */
+  record Up(Instant at, String node, Optional<List<String>> items, Optional<ServerId> server) implements Moment {
+    public Up(Instant at, String node, Optional<List<String>> items) {
+      this(at, node, items, Optional.empty());
+    }
+  }
 
   /** In a node's turn, the cluster's health check has passed. An earlier check had found only the server itself up again. */
   record Recovered(Instant at, String node) implements Moment {}
@@ -44,13 +49,19 @@ public sealed interface Moment extends Entry.Unplaced {
   record WentDown(Instant at, String node) implements Moment {}
 
   /** At the end, a node failed its own check. That is certain to mean down only if its server has no process. */
-  record FoundDown(Instant at, String node, boolean isCertain) implements Moment {}
+  record FoundDown(Instant at, String node, boolean isCertain, Optional<ServerId> server) implements Moment {}
 
   /** At the end, a node's started server reported its version. That doesn't show it to be healthy. */
   record FoundResponding(Instant at, String node) implements Moment {}
 
-  /** At the end, the cluster was healthy and every server responded. */
-  record AllUp(Instant at) implements Moment {}
+  /** At the end, the cluster was healthy and every server responded. No probe has asked those in {@code except}. */
+  record AllUp(Instant at, @JsonField(written = JsonField.Written.IF_SET) List<Unasked> except) implements Moment {
+    public record Unasked(String node, ServerId server) {}
+
+    public AllUp(Instant at) {
+      this(at, List.of());
+    }
+  }
 
   /** The check of an interlock has just passed for these nodes. */
   record LastCheck(Instant at, List<String> nodes) implements Moment {}
@@ -100,6 +111,14 @@ public sealed interface Moment extends Entry.Unplaced {
   /** Of the moments of one kind with an equal subject, a run records only the first. */
   sealed interface Once extends Moment {
     List<Object> subject();
+  }
+
+  /** The names of a node's servers, if it has several. The run needn't work on all of them. */
+  record Hosts(Instant at, String node, List<String> servers) implements Once {
+    @Override
+    public List<Object> subject() {
+      return List.of(node, servers);
+    }
   }
 
   /** A parameter that returns a node to its former state. */

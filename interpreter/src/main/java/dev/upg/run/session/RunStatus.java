@@ -68,7 +68,7 @@ final class RunStatus implements EventListener {
     }
     record.status().nodes().stream().filter(node -> node.state() == ClusterStatus.State.MAY_BE_DOWN)
         .collect(Collectors.groupingBy(ClusterStatus.Node::label, TreeMap::new,
-            Collectors.mapping(ClusterStatus.Node::name, Collectors.toList())))
+            Collectors.mapping(ClusterStatus.Node::title, Collectors.toList())))
         .descendingMap().forEach((label, nodes) -> parts.addFirst(label + ": " + Names.of(nodes)));
     record.cut().forEach(intent -> parts.add("result unknown: " + intent.node().map(node -> node
         + ": ").orElse("")

@@ -101,10 +101,15 @@ public final class StatusBlock {
 
   /** A version that nobody has seen since a change isn't told as today's. */
   private static String state(Node node) {
+    var versions = node.servers().stream().flatMap(server -> server.version()
+        .map(version -> server.name() + (server.changedSince() ? " was " : " ") + version).stream()).toList();
+    if (!versions.isEmpty()) {
+      return Cells.oneLine(node.labelByServer() + " (" + String.join(", ", versions) + ")");
+    }
     boolean isKnown = !node.changedSince();
     var version = node.version().map(Cells::oneLine).filter(text -> isKnown || node.state() != ClusterStatus.State.DONE)
         .map(text -> (isKnown ? "" : "was ") + text + ", ").orElse("");
-    return version + node.label();
+    return version + Cells.oneLine(node.labelByServer());
   }
 
   /** A command is never broken. If a remark doesn't fit beside its command, it goes below. */

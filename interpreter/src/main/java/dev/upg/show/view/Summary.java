@@ -162,7 +162,7 @@ final class Summary {
       table.row(Cell.of(Cells.visible(name)),
           isExcluded
               ? new Cell(row.isUpToDate ? "up to date" : "skipped", Style.DIM)
-              : new Cell(node.label(), StatusBlock.style(node)),
+              : new Cell(Cells.oneLine(node.labelByServer()), StatusBlock.style(node)),
           Cell.of(row.before.isPresent() || row.after.isPresent() || (hasVersions && !isExcluded)
               ? version(row, node)
               : ""),
@@ -227,16 +227,24 @@ final class Summary {
   }
 
   private String version(Row row, ClusterStatus.Node node) {
+    var ofServers = node.servers().stream().filter(server -> server.version().isPresent())
+        .map(server -> server.name() + " " + version(server.before(), server.version(), server.changedSince())).toList();
+    if (!ofServers.isEmpty()) {
+      return Cells.oneLine(String.join(", ", ofServers));
+    }
     var before = row.before.map(Cells::oneLine);
     var after = row.after.map(Cells::oneLine);
     var running = observed.map(end -> end.versions().get(node.name())).map(Cells::oneLine).orElse("");
     if (!running.isEmpty() && !isReleaseOf(after.orElse(""), running)) {
       after = Optional.of(running);
     }
+    return version(before, after, running.isEmpty() && node.changedSince());
+  }
+
+  private String version(Optional<String> before, Optional<String> after, boolean isStale) {
     if (before.isPresent() && after.isPresent() && !before.equals(after)) {
       return before.get() + " " + screen.arrow() + " " + after.get();
     }
-    boolean isStale = running.isEmpty() && node.changedSince();
     return after.or(() -> before).map(last -> isStale ? "was " + last : last).orElse("");
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Edit;
 import dev.upg.Thorough;
 import dev.upg.cases.ListJournal;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.state.Recording;
 import java.io.IOException;
@@ -57,6 +58,18 @@ class OpenmldbJobsTest {
       assertEquals("0.8.5", run.cluster().component("tablet-2").version());
       assertEquals(2, run.cluster().component("tablet-2").starts());
       assertTrue(restart.changes().toString().contains("start tablet mon"));
+    }
+  }
+
+  @Test
+  void theStatusNamesTheComponentOfAHostThatMayBeDown() throws Exception {
+    try (var cluster = new OpenmldbUpgrade("shared-home", "never-starts=nameserver-2")) {
+      cluster.editInventory(" endpoint=\\S+", "");
+      cluster.editInventory("(?m)^(apiserver-1|taskmanager-1) ", "nameserver-2 ");
+      var failed = cluster.run("upgrade.upg", Map.of("components", List.of("nameserver", "apiserver")), event -> false,
+          "nameserver-2");
+      var host = ((RunEvent.RunEnded) failed.events().getLast()).nodes().getFirst();
+      assertEquals("nameserver may be down", host.labelByServer(), failed::toString);
     }
   }
 
