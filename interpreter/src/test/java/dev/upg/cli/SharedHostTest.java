@@ -173,7 +173,8 @@ final class SharedHostTest extends CommandsInFolder {
   @Test
   void anAbortShowsTheStatusOfEveryModule() throws IOException {
     runWithModules("sql.halt(sql.server(node))\nfail \"no more\"");
-    assertEnds(run("abort"), 0, "m1 kv: 3.4", "m1 sql: not responding", "FAILS: sql: the cluster's status: sql is silent");
+    assertEnds(run("abort"), 0, "m1 kv: 3.4", "m1 sql: not responding",
+        "FAILS: sql: the cluster's status: sql is silent");
     assertEnds(run("show"), 0, "m1: sql may be down (kv 3.4)");
   }
 

@@ -65,7 +65,8 @@ public record Frame(Context context, CheckedModule module, Environment environme
    */
   record Section(Optional<String> step, boolean isDetail, boolean followsSuccess, boolean isOfScope, List<Turn> turns,
       List<CheckedFunction> calls, Optional<ServerCall> about) {
-    static final Section TOP = new Section(Optional.empty(), false, false, false, List.of(), List.of(), Optional.empty());
+    static final Section TOP = new Section(Optional.empty(), false, false, false, List.of(), List.of(),
+        Optional.empty());
   }
 
   /** A loop's work on an item that is a node, or holds exactly one. */
@@ -124,7 +125,8 @@ public record Frame(Context context, CheckedModule module, Environment environme
   }
 
   public Frame inCalls(List<CheckedFunction> calls) {
-    return in(new Section(step(), isDetail(), section.followsSuccess(), section.isOfScope(), section.turns(), calls, section.about()));
+    return in(new Section(step(), isDetail(), section.followsSuccess(), section.isOfScope(), section.turns(), calls,
+        section.about()));
   }
 
   /** In a call whose arguments may say which server the work is for. */
@@ -203,7 +205,8 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   /** @param followsSuccess whether this is the {@code leave} after a block that ran to its end */
   public Frame inScope(boolean followsSuccess) {
-    return in(new Section(step(), isDetail() || isInLibrary(), followsSuccess, true, section.turns(), section.calls(), section.about()));
+    return in(new Section(step(), isDetail() || isInLibrary(), followsSuccess, true, section.turns(), section.calls(),
+        section.about()));
   }
 
   /** Whether this is in a node's turn or in a scope, where a loop serves that work. */
@@ -360,7 +363,8 @@ public record Frame(Context context, CheckedModule module, Environment environme
     }
     var turns = Stream.concat(section.turns().stream(), Turn.of(loop, item).stream()).toList();
     return inner
-        .in(new Section(step(), isDetail(), section.followsSuccess(), section.isOfScope(), turns, section.calls(), section.about()));
+        .in(new Section(step(), isDetail(), section.followsSuccess(), section.isOfScope(), turns, section.calls(),
+            section.about()));
   }
 
   /** Interprets a block, with names of its own. */

@@ -40,7 +40,8 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
   }
 
   public Program after(Function<String, Stream<Discovery.Earlier>> runs) {
-    return new Program(bound, natives, globals, homes, sideBySide, changes, checks, runs, down, doubts, results, services);
+    return new Program(bound, natives, globals, homes, sideBySide, changes, checks, runs, down, doubts, results,
+        services);
   }
 
   /** The most probes that may run at the same time. */

@@ -106,8 +106,18 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
           + (others.isEmpty() ? "" : ", " + String.join(", ", others) + " " + word());
     }
 
+    /** The servers that have a version; none if the node's own is true of all. */
+    public List<Server> differingVersions() {
+      var seen = servers.stream().filter(server -> server.version().isPresent()).toList();
+      boolean areAlike = seen.size() == servers.size()
+          && seen.stream().allMatch(one -> one.version().equals(version) && one.changedSince() == changedSince)
+          && seen.stream().flatMap(one -> one.before().stream()).distinct().count() <= 1;
+      return areAlike ? List.of() : seen;
+    }
+
     private List<String> inQuestion(Predicate<Server> isWanted) {
-      return servers.stream().filter(server -> state == State.MAY_BE_DOWN && server.mayBeDown() && isWanted.test(server))
+      return servers.stream()
+          .filter(server -> state == State.MAY_BE_DOWN && server.mayBeDown() && isWanted.test(server))
           .map(Server::name).toList();
     }
 

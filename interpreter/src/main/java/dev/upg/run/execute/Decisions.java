@@ -133,7 +133,8 @@ final class Decisions {
     var matter = new FailurePolicy.Matter(diagnostic, known, canSkip(statement) && !failure.isGuard(),
         known.map(program.bound()::address).filter(ledger.jobs()::isLost).isPresent(),
         ledger.recording().resumeOptions(), ledger.state().wayBack(),
-        ledger.state().titles(ledger.state().mayBeDown().stream().filter(name -> !ledger.isGivenUp(name)).toList()), ledger.state().files(),
+        ledger.state().titles(ledger.state().mayBeDown().stream().filter(name -> !ledger.isGivenUp(name)).toList()),
+        ledger.state().files(),
         stopped.get());
     var decision = askPolicy(matter, frame.node());
     var shown = Lines.oneLine(statement.span().text());

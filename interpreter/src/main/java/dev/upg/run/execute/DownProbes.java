@@ -38,7 +38,8 @@ final class DownProbes {
    * @param status the {@code @status} probe of its module, if that is the library's
    * @param isShared whether its node has other servers
    */
-  record Marked(String node, ServerId server, BoundProbe probe, Optional<StatusProbe> status, boolean isShared) implements HealthCheck {
+  record Marked(String node, ServerId server, BoundProbe probe, Optional<StatusProbe> status,
+      boolean isShared) implements HealthCheck {
     private boolean replaces(Marked earlier) {
       return !server.isNamed() || !earlier.server.isNamed()
           || (server.name().equals(earlier.server.name()) && probe.function().equals(earlier.probe.function()));
@@ -91,7 +92,8 @@ final class DownProbes {
         .ifPresent(probe -> {
           var status = StatusProbe.of(function.module(), function.signature().parameters(), arguments, frame)
               .filter(any -> LibrarySource.contains(probe.function().declaration().span()));
-          var added = new Marked(node, frame.about(function, arguments).memberServer(node).orElse(ServerId.ANY), probe, status, false);
+          var added = new Marked(node, frame.about(function, arguments).memberServer(node).orElse(ServerId.ANY), probe,
+              status, false);
           marked.merge(node, List.of(added), (earlier, any) -> Stream
               .concat(earlier.stream().filter(other -> !added.replaces(other)), Stream.of(added)).toList());
         });

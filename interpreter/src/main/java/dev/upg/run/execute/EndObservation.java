@@ -72,7 +72,8 @@ final class EndObservation {
       return own.stream().toList();
     }
     return run.ledger().now()
-        .map(history -> new Retrace(program.bound().program().unit().statements(), frame, history).statuses()).orElse(List.of());
+        .map(history -> new Retrace(program.bound().program().unit().statements(), frame, history).statuses())
+        .orElse(List.of());
   }
 
   /** Ends the probes, and returns whether they had begun. From any thread. */

@@ -131,7 +131,8 @@ final class Executor implements Interpreter {
     reporter.report(now -> new RunEvent.VersionSeen(now, node, before, after));
     if (site.position().recorded()) {
       var server = site.reportedServer(node);
-      ledger.write(now -> new Entry.VersionSeen(now, node, before.map(reporter::hideSecrets), after.map(reporter::hideSecrets), server));
+      ledger.write(now -> new Entry.VersionSeen(now, node, before.map(reporter::hideSecrets),
+          after.map(reporter::hideSecrets), server));
     }
   }
 

@@ -130,10 +130,13 @@ final class FinalHealthCheck {
     var failing = new LinkedHashMap<String, String>();
     for (int i = ofCluster.size(); i < checks.size(); i++) {
       var node = owners.get(i - ofCluster.size());
-      var server = checks.get(i) instanceof DownProbes.Marked marked ? Optional.of(marked.server()) : Optional.<ServerId>empty();
+      var server = checks.get(i) instanceof DownProbes.Marked marked
+          ? Optional.of(marked.server())
+          : Optional.<ServerId>empty();
       if (answers.get(i).what == Kind.UNHEALTHY) {
         failing.putIfAbsent(node, answers.get(i).text);
-        run.ledger().write(now -> new Moment.FoundDown(now, node, server.isPresent(), server.filter(ServerId::isNamed)));
+        run.ledger()
+            .write(now -> new Moment.FoundDown(now, node, server.isPresent(), server.filter(ServerId::isNamed)));
       }
     }
     answers.subList(0, ofCluster.size()).stream().filter(answer -> answer.what == Kind.UNHEALTHY)
@@ -184,7 +187,8 @@ final class FinalHealthCheck {
     var passes = answer.what == Kind.HEALTH_UNKNOWN
         ? Optional.<Boolean>empty()
         : Optional.of(answer.what == Kind.HEALTHY);
-    run.reporter().report(now -> new RunEvent.Observed(now, versions, new ClusterStatus.Health(now, passes, answer.text())));
+    run.reporter()
+        .report(now -> new RunEvent.Observed(now, versions, new ClusterStatus.Health(now, passes, answer.text())));
   }
 
   /** The worst answer counts. If there are several, each is named by its module. */
@@ -214,7 +218,8 @@ final class FinalHealthCheck {
     var versions = new LinkedHashMap<String, String>();
     for (var probe : probes) {
       probe.versions()
-          .forEach((server, version) -> versions.put(namesModules ? server + " " + probe.module().name() : server, version));
+          .forEach(
+              (server, version) -> versions.put(namesModules ? server + " " + probe.module().name() : server, version));
     }
     return versions;
   }

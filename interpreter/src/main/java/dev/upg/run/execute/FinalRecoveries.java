@@ -38,7 +38,8 @@ record FinalRecoveries(List<Outage> outages, Map<String, List<StatusProbe>> star
         .filter(outage -> !gates.hasRejected(outage.node()) && downProbes.status(outage).isPresent())
         .toList();
     var probes = outages.stream().flatMap(outage -> downProbes.status(outage).stream());
-    return new FinalRecoveries(outages, started, Stream.concat(probes, started.values().stream().flatMap(List::stream)).distinct().toList());
+    return new FinalRecoveries(outages, started,
+        Stream.concat(probes, started.values().stream().flatMap(List::stream)).distinct().toList());
   }
 
   /** Call it once the probes were asked, whether or not they have passed. */

@@ -99,7 +99,8 @@ final class HealthGates {
             .filter(nodes::contains).forEach(recovering::add);
       }
       if (result.equals(Value.NOTHING) && !frame.isInLibrary()) {
-        new Recoveries(frame, Proofs.of(function), nodes, false, CheckedServers.ofGate(function, arguments, frame)).write();
+        new Recoveries(frame, Proofs.of(function), nodes, false, CheckedServers.ofGate(function, arguments, frame))
+            .write();
       }
       return result;
     }
@@ -118,7 +119,8 @@ final class HealthGates {
         && gate.withoutExceptions().arguments().equals(arguments)) {
       var checked = new HashSet<>(HealthCheck.probed(frame));
       frame.node().filter(gate.singledOut()::contains).ifPresent(checked::add);
-      new Recoveries(frame, Proofs.of(function), gate.covered(checked), false, CheckedServers.ofGate(function, arguments, frame)).write();
+      new Recoveries(frame, Proofs.of(function), gate.covered(checked), false,
+          CheckedServers.ofGate(function, arguments, frame)).write();
       frame.node().filter(recovering::remove)
           .ifPresent(node -> run.ledger().write(now -> new Moment.Recovered(now, node)));
     }
@@ -172,7 +174,8 @@ final class HealthGates {
     if (frame.meaning(condition, value).suggestsUp() && term.reaches(HealthGates::isNodeGate)) {
       // A condition can hold without calling its gate, or because that has failed.
       Stream.concat(probed.stream(), frame.node().stream()).distinct().filter(passed::containsKey)
-          .forEach(node -> new Recoveries(frame, passed.getOrDefault(node, Proof.NONE), Set.of(node), false, servers).write());
+          .forEach(node -> new Recoveries(frame, passed.getOrDefault(node, Proof.NONE), Set.of(node), false, servers)
+              .write());
     }
     // A probe may still fail after a `require` in it.
     if (!frame.looks() || Proofs.waits(check)) {
@@ -185,7 +188,8 @@ final class HealthGates {
       if (proof == Proof.NONE && usesLambdas && !probed.isEmpty() && Proofs.waits(check)) {
         proof = Proof.WEAK;
       }
-      new Recoveries(frame, proof, !frame.isInLibrary() && Proofs.toleratesSome(term) ? Set.of() : probed, true, servers)
+      new Recoveries(frame, proof, !frame.isInLibrary() && Proofs.toleratesSome(term) ? Set.of() : probed, true,
+          servers)
           .write();
     }
   }
@@ -194,7 +198,8 @@ final class HealthGates {
   void completed(Expression statement, Frame frame) {
     if (!frame.isInLibrary() && !frame.looks() && !run.ledger().state().outages().isEmpty()) {
       var term = Term.of(statement, frame.module());
-      new Recoveries(frame, Proofs.ofCompleted(term), HealthCheck.probed(frame), true, new CheckedServers(frame, term)).write();
+      new Recoveries(frame, Proofs.ofCompleted(term), HealthCheck.probed(frame), true, new CheckedServers(frame, term))
+          .write();
     }
   }
 

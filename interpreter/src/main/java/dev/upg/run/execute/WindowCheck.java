@@ -160,7 +160,8 @@ final class WindowCheck {
       return Optional.empty();
     }
     boolean lacksOnlyStarts = ledger.state().down(Outage::lacksOnlyStart).containsAll(down);
-    return Optional.of(Names.of(ledger.state().titles(down)) + " may be down" + (lacksOnlyStarts ? ". " + Outage.MARK_THE_START : ""));
+    return Optional.of(
+        Names.of(ledger.state().titles(down)) + " may be down" + (lacksOnlyStarts ? ". " + Outage.MARK_THE_START : ""));
   }
 
   /** Whether this loop has taken the server down, and no start is still to come. Its next item would only take another down. */

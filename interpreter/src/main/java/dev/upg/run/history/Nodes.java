@@ -9,6 +9,7 @@ import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.ServerId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,16 +49,19 @@ final class Nodes {
     boolean isExcluded;
     boolean isGivenUp;
     final SeenVersion version = new SeenVersion();
-    final NodeServers servers = new NodeServers();
+    final NodeServers servers;
 
-    Work(String name) {
+    Work(String name, NodeServers servers) {
       this.name = name;
+      this.servers = servers;
     }
   }
 
   private final Outages outages;
   /** In the order of the inventory. */
   private final Map<String, Work> all = new LinkedHashMap<>();
+  /** Also of nodes that have no work yet. */
+  private final Map<String, NodeServers> servers = new HashMap<>();
   private final Set<Work> inLoops = new LinkedHashSet<>();
   /** A playbook that has run to its end has left its servers as it meant to. */
   boolean hasSucceeded;
@@ -67,7 +71,11 @@ final class Nodes {
   }
 
   private Work work(String name) {
-    return all.computeIfAbsent(name, Work::new);
+    return all.computeIfAbsent(name, any -> new Work(name, serversOf(name)));
+  }
+
+  private NodeServers serversOf(String name) {
+    return servers.computeIfAbsent(name, any -> new NodeServers());
   }
 
   private Work inLoop(String name) {
@@ -101,7 +109,7 @@ final class Nodes {
         work(found.node()).isKnownDown |= found.isCertain();
         found.server().ifPresent(id -> work(found.node()).servers.foundDown(id, found.isCertain()));
       }
-      case Moment.Hosts hosts -> Optional.ofNullable(all.get(hosts.node())).ifPresent(node -> node.servers.hosts(hosts.servers()));
+      case Moment.Hosts hosts -> serversOf(hosts.node()).hosts(hosts.servers());
       case Moment.FoundResponding found -> work(found.node()).isResponding = true;
       case Moment.AllUp up -> all.values().forEach(node -> {
         node.isFoundDown = false;
@@ -241,7 +249,8 @@ final class Nodes {
     } else if (state == State.NOT_TOUCHED && node.isToReturn && !node.isExcluded) {
       detail = Optional.of(Detail.NOT_ROLLED_BACK);
     }
-    var status = new ClusterStatus.Node(node.name, state, node.version.last(), node.version.isOutdatedBy(node.changes), isIdle && !node.isChanged, detail, servers(node));
+    var status = new ClusterStatus.Node(node.name, state, node.version.last(), node.version.isOutdatedBy(node.changes),
+        isIdle && !node.isChanged, detail, servers(node));
     var changes = new LinkedHashMap<Place, Change>();
     node.attempts.stream().filter(ChangeAttempt::wasSent).forEach(one -> changes.putLast(one.key, one.change));
     return new NodeState(status, isFinished, Optional.ofNullable(node.lastTurn), node.isExcluded,

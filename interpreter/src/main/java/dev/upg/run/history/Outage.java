@@ -17,7 +17,8 @@ import java.util.Set;
  * @param since the change that a check must follow in order to count
  * @param mayServe whether the playbook has treated it as up since. Stopping it again may then take a running server down
  */
-public record Outage(String node, ServerId server, Set<String> items, Availability state, Place cause, Place since, boolean mayServe) {
+public record Outage(String node, ServerId server, Set<String> items, Availability state, Place cause, Place since,
+    boolean mayServe) {
   /** The advice for one that {@link #lacksOnlyStart}. */
   public static final String MARK_THE_START = "If a function has started the server, mark it `@starts`";
 

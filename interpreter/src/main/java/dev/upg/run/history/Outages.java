@@ -145,7 +145,8 @@ final class Outages {
       begunIn.computeIfAbsent(step.change.branch, item -> new ArrayList<>()).add(node);
     }
     if (concerned.isEmpty()
-        || (step.transition.beginsOutage() && concerned.stream().noneMatch(server -> server.items.equals(items) && server.id.equals(id)))) {
+        || (step.transition.beginsOutage()
+            && concerned.stream().noneMatch(server -> server.items.equals(items) && server.id.equals(id)))) {
       servers.computeIfAbsent(node, name -> new ArrayList<>())
           .add(new Server(node, id, items, new ArrayList<>(List.of(step))));
     }
@@ -239,7 +240,8 @@ final class Outages {
 
   /** Whether a server that this change is for may be running, although it isn't known to be up. */
   boolean mayServe(ChangeAttempt change) {
-    return on(change.server()).anyMatch(outage -> outage.mayServe() && outage.concerns(change.key) && outage.server().overlaps(change.serverId()));
+    return on(change.server()).anyMatch(
+        outage -> outage.mayServe() && outage.concerns(change.key) && outage.server().overlaps(change.serverId()));
   }
 
   Stream<Outage> all() {

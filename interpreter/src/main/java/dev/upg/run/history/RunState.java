@@ -326,7 +326,8 @@ public final class RunState {
   private Health doubted(Health last) {
     var down = mayBeDown();
     return last.passes().orElse(false) && !down.isEmpty()
-        ? new Health(last.at(), Optional.empty(), last.text() + " holds, but " + Names.of(titles(down)) + " may be down")
+        ? new Health(last.at(), Optional.empty(),
+            last.text() + " holds, but " + Names.of(titles(down)) + " may be down")
         : last;
   }
 

@@ -91,7 +91,8 @@ public sealed interface Entry {
    */
   record Intent(Instant at, Place key, Optional<String> node, String what, String where, Optional<String> job,
       List<String> accept, long timeoutMillis, String onResume, Optional<Place> within, Optional<String> comment,
-      Optional<String> request, ChangeMeaning meaning, Optional<String> target, Optional<ServerId> server) implements Entry {
+      Optional<String> request, ChangeMeaning meaning, Optional<String> target,
+      Optional<ServerId> server) implements Entry {
     public Intent(Instant at, Place key, Optional<String> node, String what, String where, Optional<String> job,
         List<String> accept, long timeoutMillis, String onResume, Optional<Place> within, Optional<String> comment,
         Optional<String> request, ChangeMeaning meaning, Optional<String> target) {
@@ -277,7 +278,8 @@ public sealed interface Entry {
   sealed interface Unplaced extends Entry permits Moment {}
 
   /** The version of a node, or of one of its servers, before or after. */
-  record VersionSeen(Instant at, String node, Optional<String> before, Optional<String> after, Optional<ServerId> server) implements Entry {
+  record VersionSeen(Instant at, String node, Optional<String> before, Optional<String> after,
+      Optional<ServerId> server) implements Entry {
     public VersionSeen(Instant at, String node, Optional<String> before, Optional<String> after) {
       this(at, node, before, after, Optional.empty());
     }

@@ -101,7 +101,7 @@ public final class StatusBlock {
 
   /** A version that nobody has seen since a change isn't told as today's. */
   private static String state(Node node) {
-    var versions = node.servers().stream().flatMap(server -> server.version()
+    var versions = node.differingVersions().stream().flatMap(server -> server.version()
         .map(version -> server.name() + (server.changedSince() ? " was " : " ") + version).stream()).toList();
     if (!versions.isEmpty()) {
       return Cells.oneLine(node.labelByServer() + " (" + String.join(", ", versions) + ")");

@@ -227,8 +227,9 @@ final class Summary {
   }
 
   private String version(Row row, ClusterStatus.Node node) {
-    var ofServers = node.servers().stream().filter(server -> server.version().isPresent())
-        .map(server -> server.name() + " " + version(server.before(), server.version(), server.changedSince())).toList();
+    var ofServers = node.differingVersions().stream()
+        .map(server -> server.name() + " " + version(server.before(), server.version(), server.changedSince()))
+        .toList();
     if (!ofServers.isEmpty()) {
       return Cells.oneLine(String.join(", ", ofServers));
     }
