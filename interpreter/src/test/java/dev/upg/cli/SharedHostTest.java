@@ -109,6 +109,18 @@ final class SharedHostTest extends CommandsInFolder {
   }
 
   @Test
+  void aResumeDoesNotTakeTheEarlierCheckOfOneServerForThatOfAnother() throws IOException {
+    write("sql.bad", "");
+    runTurn("""
+        halt(sql); halt(kv)
+        launch(sql); launch(kv)
+        wait until runs(kv) != none every 10ms timeout 20ms
+        wait until runs(sql) != none every 10ms timeout 20ms
+        """);
+    assertEnds(run("resume"), 3, "m1: sql may be down");
+  }
+
+  @Test
   void aRebootStartsBothServersAndEachNeedsItsCheck() throws IOException {
     write("sql.bad", "");
     assertEnds(runPlaybook(STEPS, """

@@ -37,6 +37,10 @@ record CheckedServers(Frame frame, Term code) {
       return member.get().equals(server) || (member.get().name().equals(server.name())
           && !Collections.disjoint(own, services.modules(node, member.get())));
     }
+    // A wait that a resume only passes has probed nothing. It has recorded its servers when it held.
+    if (HealthCheck.probed(frame).isEmpty()) {
+      return false;
+    }
     var probed = services.probedBy(frame, node);
     if (probed.contains(server)) {
       return true;
