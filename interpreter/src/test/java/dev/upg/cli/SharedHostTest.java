@@ -118,6 +118,8 @@ final class SharedHostTest extends CommandsInFolder {
         wait until runs(sql) != none every 10ms timeout 20ms
         """);
     assertEnds(run("resume"), 3, "m1: sql may be down");
+    Files.delete(folder.resolve("sql.bad"));
+    assertEnds(run("resume", "--rerun"), 0);
   }
 
   @Test

@@ -238,10 +238,16 @@ public final class RunState {
         .forEach(repeat -> repeats.put(repeat.intent, since.stream()
             .filter(
                 later -> repeat.key.isBefore(later.key) && (repeat.branch.isItem() || later.index < repeat.droppedAt))
-            .filter(later -> !later.server().equals(repeat.server()) || !later.serverId().overlaps(repeat.serverId()))
+            .filter(later -> isOfOtherServer(later, repeat))
             .map(later -> fold.nodes.title(later.server(), later.serverId())).distinct().toList()));
     repeats.values().removeIf(List::isEmpty);
     return repeats;
+  }
+
+  /** A turn that takes several servers of its node down together may do so again. */
+  private boolean isOfOtherServer(ChangeAttempt later, ChangeAttempt repeat) {
+    return !later.server().equals(repeat.server())
+        || (!later.serverId().overlaps(repeat.serverId()) && !tree.work(later.key).equals(tree.work(repeat.key)));
   }
 
   /** Whether there is a server that is {@link #down}, or a node whose work was interrupted after an unchecked change. */
