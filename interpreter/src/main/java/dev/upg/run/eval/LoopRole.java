@@ -38,6 +38,15 @@ public enum LoopRole {
     return has(body, LoopRole::checksHealth) ? UNCLEAR : SUPPORTS;
   }
 
+  /** Whether it only passes each server to an action of an interface, which has the whole turn. */
+  public static boolean delegatesTurns(Foreach loop, CheckedModule module) {
+    var body = loop.body().statements();
+    return body.size() == 1 && body.getFirst() instanceof Statement.Evaluate call
+        && Term.of(call.expression(), module).callee().filter(turn -> !turn.module().unit().members().isEmpty())
+            .isPresent()
+        && of(loop, module) == ROLLS;
+  }
+
   /** Whether a mark or the table of commands says that this code stops or starts a server. */
   static boolean stopsOrStarts(Term code) {
     return code.reaches(function -> function.marks().has(Mark.Kind.DISRUPTS) || function.marks().has(Mark.Kind.STARTS))

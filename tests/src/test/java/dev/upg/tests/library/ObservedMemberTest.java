@@ -135,6 +135,23 @@ class ObservedMemberTest extends ToyJobs {
     assertEnds(session.run("resume", "--approve", "finalize"), 0);
   }
 
+  @Test
+  void nobodyIsAdvisedToStartAFinishedServerWithOlderFiles() throws IOException {
+    declareConversion();
+    var hook = "before_each=[ ! -e ../b/turn ] || { echo 1.0 > ../a/installed; rm ../a/running; sleep 1; }; touch ../b/turn";
+    var result = upgrade(INSTALL, on("a,b", hook));
+    assertEnds(result, FAILED, "don't start it yet", "Install 2.0 again");
+    assertFalse(result.seen().contains("To start it"), result.seen());
+  }
+
+  @Test
+  void aRollbackRefusesTheFilesWithWhichAServerWasDown() throws IOException {
+    kill("a");
+    assertEnds(run("restart.upg", on("a", FILES)), 0);
+    assertEnds(session.run("rollback", "--yes"), 2, "[down-before-run]");
+    assertEquals("start-a", events());
+  }
+
   private void hangOnVersionThree() throws IOException {
     declareConversion();
     editModule("_read(node, \"running\").find(\".+\")", "_read(node, \"running\").find(\"^[12].+\")");
