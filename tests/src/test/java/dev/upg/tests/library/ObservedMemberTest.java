@@ -138,7 +138,7 @@ class ObservedMemberTest extends ToyJobs {
   @Test
   void nobodyIsAdvisedToStartAFinishedServerWithOlderFiles() throws IOException {
     declareConversion();
-    var hook = "before_each=[ ! -e ../b/turn ] || { echo 1.0 > ../a/installed; rm ../a/running; sleep 1; }; touch ../b/turn";
+    var hook = "before_each=cd DIR; [ ! -e turn ] || { echo 1.0 > a/installed; rm a/running; sleep 1; }; touch turn";
     var result = upgrade(INSTALL, on("a,b", hook));
     assertEnds(result, FAILED, "don't start it yet", "Install 2.0 again");
     assertFalse(result.seen().contains("To start it"), result.seen());
@@ -150,6 +150,23 @@ class ObservedMemberTest extends ToyJobs {
     assertEnds(run("restart.upg", on("a", FILES)), 0);
     assertEnds(session.run("rollback", "--yes"), 2, "[down-before-run]");
     assertEquals("start-a", events());
+  }
+
+  @Test
+  void aRepeatedInstallationWithoutEffectStartsNoFormerVersion() throws IOException {
+    declareConversion();
+    write("a/fsync-next", "off");
+    assertEnds(upgrade("[ ! -e fsync-next ] || { mv fsync-next fsync; " + INSTALL + "; }", on("a")), FAILED);
+    write("a/installed", "1.0");
+    assertEnds(session.run("resume", "--rerun"), FAILED, "2.0 may have opened its data");
+    assertEquals("stop-a start-a stop-a", events());
+  }
+
+  @Test
+  void aRestartDoesNotStopAServerThatWasUpgradedBeforeItsTurn() throws IOException {
+    assertEnds(run("restart.upg", on("a,b", "command=echo 2.0 > ../b/running")), FAILED,
+        "runs 2.0 now, which no server ran at the start");
+    assertEquals("stop-a start-a", events());
   }
 
   private void hangOnVersionThree() throws IOException {
