@@ -109,7 +109,7 @@ class MeddledChangesTest extends ToyJobs {
       # `--limit`
       fails command b | upgrade --limit b=3, resume=0   | start b | old new old |
       fails start b   | upgrade --limit b=3, rollback=3 | stop c  | old old down | c is silent
-      ill b           | upgrade --limit b=3, rollback=2 | stop c  | old new down | b was not stopped: c is silent
+      ill b           | upgrade --limit b=3, rollback=2 | stop a  | down new old | b was not stopped: a is silent
       # `--give-up`
       fails command b | upgrade=3, resume --give-up c --reason dead=0             | stop c | new new down |
       fails start b   | upgrade --limit b=3, rollback --give-up c --reason dead=0 | stop c | old old down |
