@@ -44,9 +44,7 @@ public final class Services {
   }
 
   private static Optional<String> text(Map<String, Value> fields, String name) {
-    return fields.get(name) instanceof Value value && !value.equals(Value.NONE)
-        ? Optional.of(value.show())
-        : Optional.empty();
+    return Optional.ofNullable(fields.get(name)).filter(value -> !value.equals(Value.NONE)).map(Value::show);
   }
 
   void returned(CheckedFunction function, Value result, Frame caller) {
