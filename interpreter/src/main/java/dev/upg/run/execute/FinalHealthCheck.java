@@ -274,7 +274,7 @@ final class FinalHealthCheck {
     run.clock().atWork(1);
     try {
       var context = Executor.readOnly(check.frame().context().program(),
-          run.afterwards(heard(), check instanceof StatusProbe));
+          run.afterwards(heard(), check instanceof StatusProbe || check instanceof StoppedProbe));
       var frame = check.frame().in(context).shield().unrecorded();
       var finding = check.ask(shared.map(frame::in).orElse(frame));
       return finding.problem()

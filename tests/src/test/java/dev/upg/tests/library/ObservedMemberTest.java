@@ -76,7 +76,10 @@ class ObservedMemberTest extends ToyJobs {
     if (isStarted) {
       shell("cd a; rm -f broken-2.0; sh start");
       kill("a");
+      write("a/broken-2.0", "");
     }
+    assertEnds(session.run("resume"), FAILED);
+    assertEnds(session.run("resume"), FAILED);
     assertEnds(session.run("rollback", "--yes"), isStarted ? 2 : 0, isStarted ? "it converts the data" : "Succeeded");
   }
 
@@ -101,7 +104,7 @@ class ObservedMemberTest extends ToyJobs {
   void aRunFailsIfAServerThatWasUpToDateIsDowngraded() throws IOException {
     shell("echo 2.0 | tee a/installed > a/running");
     assertEnds(upgrade(INSTALL + "; echo 1.0 > ../a/running", on("a,c")), FAILED,
-        "a runs 1.0, although it had 2.0 at the start");
+        "a runs 1.0, not 2.0");
   }
 
   @Test
@@ -167,6 +170,30 @@ class ObservedMemberTest extends ToyJobs {
     assertEnds(run("restart.upg", on("a,b", "command=echo 2.0 > ../b/running")), FAILED,
         "runs 2.0 now, which no server ran at the start");
     assertEquals("stop-a start-a", events());
+  }
+
+  @Test
+  void aStartThatFailsDoesNotEraseAnEarlierOne() throws IOException {
+    hangOnVersionThree();
+    kill("a");
+    write("a/broken-3.0", "");
+    assertEnds(session.run("resume"), FAILED);
+    assertEnds(session.run("rollback", "--yes"), 2, "it converts the data");
+  }
+
+  @Test
+  void aServerThatDiesBeforeItsTurnMayBeStartedWithItsVersion() throws IOException {
+    declareConversion();
+    assertEnds(upgrade(INSTALL + "; rm ../c/running", on("a", "heal_timeout=5s")), FAILED);
+    assertEnds(session.run("resume"), FAILED, "c: toyd is not running. To start it");
+  }
+
+  @Test
+  void aRunFailsIfAResumeChangesTheVersionOfAFinishedServer() throws IOException {
+    write("b/broken-2.0", "");
+    assertEnds(upgrade(INSTALL, on("a,b")), FAILED);
+    assertEnds(session.run("resume", "--set", "version=2.1", "--accept-changes", "--rerun"), FAILED,
+        "a runs 2.0, not 2.1");
   }
 
   private void hangOnVersionThree() throws IOException {
