@@ -196,6 +196,13 @@ class ObservedMemberTest extends ToyJobs {
         "a runs 2.0, not 2.1");
   }
 
+  @Test
+  void aServerThatRunsTheReleaseWithOlderFilesIsReported() throws IOException {
+    declareConversion();
+    write("a/running", "2.0");
+    assertEnds(upgrade(INSTALL, on("a")), 0, "a: the installed files have another version than 2.0");
+  }
+
   private void hangOnVersionThree() throws IOException {
     declareConversion();
     editModule("_read(node, \"running\").find(\".+\")", "_read(node, \"running\").find(\"^[12].+\")");
