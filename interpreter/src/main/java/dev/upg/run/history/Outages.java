@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * The one record of who is down. It keeps each server's changes since it was last known to be up, and derives its {@link Availability} from
- * those that were sent. A {@link Moment.Up} ends that list. The servers of one node are told apart by their {@link ServerId}, and by the loop items
+ * those that were sent. A {@link Moment.Up} ends that list. The servers of one node are identified by their {@link ServerId}, and by the loop items
  * inside its turn.
  */
 final class Outages {
