@@ -18,6 +18,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import net.schmizz.keepalive.KeepAliveRunner;
 import net.schmizz.sshj.Config;
 import net.schmizz.sshj.SSHClient;
@@ -141,11 +142,15 @@ final class ConnectionOpener {
   }
 
   /** sshj's own client tries only a host's first address, and its socket delays small packets. */
-  static final class Client extends SSHClient {
+  static class Client extends SSHClient {
+    /** Why the connection has ended. sshj's reader may end it before the key exchange begins, which then reports only "Not connected". */
+    private final AtomicReference<Optional<TransportException>> ended = new AtomicReference<>(Optional.empty());
     private boolean isAccepted;
 
     Client(Config config) {
       super(config);
+      getTransport()
+          .setDisconnectListener((reason, message) -> ended.set(Optional.of(new TransportException(reason, message))));
     }
 
     /** Uses the first address that accepts the connection. If none does, the first failure is reported. */
@@ -175,6 +180,19 @@ final class ConnectionOpener {
         getSocket().setTcpNoDelay(true);
       }
       super.onConnect();
+    }
+
+    @Override
+    protected void doKex() throws TransportException {
+      try {
+        super.doKex();
+      } catch (TransportException | IllegalStateException e) {
+        var cause = ended.get();
+        if (cause.isPresent()) {
+          throw cause.get();
+        }
+        throw e;
+      }
     }
   }
 }

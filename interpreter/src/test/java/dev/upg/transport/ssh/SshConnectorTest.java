@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.hierynomus.sshj.transport.cipher.BlockCiphers;
 import dev.upg.practice.FreePorts;
 import dev.upg.transport.host.Command;
 import dev.upg.transport.host.Host;
@@ -107,6 +108,23 @@ final class SshConnectorTest {
       assertEquals(open, trusting.getRemoteAddress());
       assertThrows(TransportException.class,
           () -> refusing.connectToAny(new InetAddress[]{closed, open, closed}, server.port()));
+    }
+  }
+
+  @Test
+  void namesTheCauseIfTheReaderEndsTheConnectionBeforeTheKeyExchange() throws Exception {
+    var config = Algorithms.config(SettingsReader.of(SshFiles.address(server.port()), files.options()).crypto());
+    config.setCipherFactories(List.of(BlockCiphers.BlowfishCTR()));
+    try (var late = new ConnectionOpener.Client(config) {
+      @Override
+      protected void doKex() throws TransportException {
+        getTransport().join();
+        super.doKex();
+      }
+    }) {
+      var failure = assertThrows(TransportException.class,
+          () -> late.connectToAny(new InetAddress[]{InetAddress.getLoopbackAddress()}, server.port()));
+      assertTrue(failure.getMessage().startsWith("Unable to reach a settlement"), failure.getMessage());
     }
   }
 
