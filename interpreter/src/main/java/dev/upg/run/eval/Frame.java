@@ -27,7 +27,6 @@ import dev.upg.run.effect.Site;
 import dev.upg.run.effect.Stopping;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.ServerId;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
@@ -145,23 +144,12 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   @Override
   public Optional<ServerId> changedServer(String name) {
-    return recordingOthers(name, section.about().flatMap(call -> call.changed(name, this)));
+    return section.about().flatMap(call -> call.changed(name, this));
   }
 
   @Override
   public Optional<ServerId> reportedServer(String name) {
-    return recordingOthers(name, section.about().flatMap(call -> call.reported(name, this)));
-  }
-
-  /** A summary must name the server if its node has others, even if the run ends before their turn. */
-  private Optional<ServerId> recordingOthers(String name, Optional<ServerId> server) {
-    if (server.isPresent()) {
-      var members = program().services().memberNames(name);
-      if (members.stream().anyMatch(other -> !other.equals(server.get().name()))) {
-        ledger().notes().once(new Moment.Hosts(clock().now(), name, members), ledger());
-      }
-    }
-    return server;
+    return section.about().flatMap(call -> call.reported(name, this));
   }
 
   public Frame onNode(String name) {

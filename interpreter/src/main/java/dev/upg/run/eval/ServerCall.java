@@ -7,6 +7,7 @@ import dev.upg.language.library.LibrarySource;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
+import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.ServerId;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,18 +25,33 @@ record ServerCall(CheckedFunction function, List<Value> arguments, Optional<Serv
 
   /** The server that a change here is for. Outside of {@code rolling}, only a {@code @disrupts} or {@code @starts} function names one. */
   Optional<ServerId> changed(String node, Frame frame) {
-    return member(node, frame).or(() -> {
-      var marked = all().stream().filter(ServerCall::stopsOrStarts).toList();
-      // Such a function of the library may also stop a helper, such as a monitor, which it starts with the server.
-      return marked.stream().anyMatch(call -> call.isOfLibrary() && call.given(node, frame).isEmpty())
-          ? Optional.empty()
-          : marked.stream().flatMap(call -> call.given(node, frame).stream()).findFirst();
-    });
+    var server = member(node, frame).or(() -> stoppedOrStarted(node, frame));
+    server.ifPresent(own -> recordOthers(node, own, frame));
+    return server;
+  }
+
+  private Optional<ServerId> stoppedOrStarted(String node, Frame frame) {
+    var marked = all().stream().filter(ServerCall::stopsOrStarts).toList();
+    // Such a function of the library may also stop a helper, such as a monitor, which it starts with the server.
+    return marked.stream().anyMatch(call -> call.isOfLibrary() && call.given(node, frame).isEmpty())
+        ? Optional.empty()
+        : marked.stream().flatMap(call -> call.given(node, frame).stream()).findFirst();
   }
 
   /** The server that a report here is about. */
   Optional<ServerId> reported(String node, Frame frame) {
-    return member(node, frame).or(() -> all().stream().flatMap(call -> call.given(node, frame).stream()).findFirst());
+    var server = member(node, frame)
+        .or(() -> all().stream().flatMap(call -> call.given(node, frame).stream()).findFirst());
+    server.ifPresent(own -> recordOthers(node, own, frame));
+    return server;
+  }
+
+  /** A summary must name the server if its node has others, even if the run ends before their turn. */
+  private static void recordOthers(String node, ServerId server, Frame frame) {
+    var members = frame.program().services().memberNames(node);
+    if (members.stream().anyMatch(other -> !other.equals(server.name()))) {
+      frame.ledger().notes().once(new Moment.Hosts(frame.clock().now(), node, members), frame.ledger());
+    }
   }
 
   /** The server of the innermost step of {@code rolling} for this node. */
