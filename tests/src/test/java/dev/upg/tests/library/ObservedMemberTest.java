@@ -128,9 +128,7 @@ class ObservedMemberTest extends ToyJobs {
   @ValueSource(strings = {"before_each", "command"})
   void aServerThatBecomesTheLastOneAsksBeforeItsStart(String failure) throws IOException {
     declareConversion();
-    editModule("action hand_over", """
-        fun no_return() -> service.NoReturn { return service.NoReturn(at: "last start", needs_approval: true) }
-        action hand_over""");
+    declareLastStart();
     assertEnds(upgrade(INSTALL, on("a", failure + "=test -e DIR/fixed")), FAILED);
     shell("touch fixed; echo 2.0 | tee b/installed b/running c/installed > c/running");
     assertTrue(session.run("resume").seen().contains("--approve finalize"));
@@ -189,6 +187,30 @@ class ObservedMemberTest extends ToyJobs {
   }
 
   @Test
+  void aLaterRunStartsAServerWithTheVersionThatAnEarlierOneHasSeen() throws IOException {
+    declareConversion();
+    assertEnds(upgrade(INSTALL, on("a")), 0);
+    kill("c");
+    assertEnds(run("restart.upg", on("c")), 0);
+    assertEquals("1.0", read("c/running"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theLastServerAsksBeforeItsStartIfItIsDownWithTheNewFiles(boolean wasSeen) throws IOException {
+    declareConversion();
+    declareLastStart();
+    if (wasSeen) {
+      assertEnds(run("restart.upg", on("b")), 0);
+    }
+    kill("a");
+    shell("echo 2.0 | tee a/installed b/installed b/running c/installed > c/running");
+    assertTrue(upgrade(INSTALL).seen().contains("--approve finalize"));
+    assertFalse(events().contains("start-a"));
+    assertEnds(session.run("resume", "--approve", "finalize"), 0);
+  }
+
+  @Test
   void aRunFailsIfAResumeChangesTheVersionOfAFinishedServer() throws IOException {
     write("b/broken-2.0", "");
     assertEnds(upgrade(INSTALL, on("a,b")), FAILED);
@@ -207,6 +229,12 @@ class ObservedMemberTest extends ToyJobs {
     declareConversion();
     editModule("_read(node, \"running\").find(\".+\")", "_read(node, \"running\").find(\"^[12].+\")");
     assertEnds(run("upgrade.upg", on("a", "version=3.0", "install_command=" + INSTALL, "heal_timeout=5s")), FAILED);
+  }
+
+  private void declareLastStart() throws IOException {
+    editModule("action hand_over", """
+        fun no_return() -> service.NoReturn { return service.NoReturn(at: "last start", needs_approval: true) }
+        action hand_over""");
   }
 
   private void declareConversion() throws IOException {
