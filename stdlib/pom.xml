@@ -5,4 +5,30 @@
   <parent><groupId>dev.upg</groupId><artifactId>upg</artifactId><version>0.5.0-SNAPSHOT</version></parent>
   <artifactId>upg-stdlib</artifactId>
   <name>upg: standard library</name>
+
+  <build>
+    <plugins>
+      <!-- Lists each file with its module, so that upg reads only the modules that a playbook uses. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>list-files</id>
+            <phase>process-resources</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>sh</executable>
+              <workingDirectory>${project.basedir}/src/main/resources/upg</workingDirectory>
+              <arguments>
+                <argument>-c</argument>
+                <argument>grep -m 1 '^module ' ./*/*.upg | LC_ALL=C sort &gt; "$0"</argument>
+                <argument>${project.build.outputDirectory}/upg/files.txt</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

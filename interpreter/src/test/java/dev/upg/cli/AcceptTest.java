@@ -77,7 +77,8 @@ final class AcceptTest extends CommandsInFolder {
 
   @Test
   void aCodeIsExplainedUnderItsFormerNamesToo() {
-    assertEnds(run("explain", "missing-privilege"), Exit.FINE, "missing-rights: The database login lacks");
+    assertEnds(run("explain", "missing-privilege"), Exit.FINE, "missing-rights (formerly missing-right,", "mongodb: ",
+        "It can't be accepted.");
     assertEnds(run("explain", "findings"), Exit.FINE, "no-room: ", "missing-rights: ");
   }
 

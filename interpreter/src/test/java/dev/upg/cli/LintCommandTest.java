@@ -60,7 +60,7 @@ class LintCommandTest {
   @Test
   void filesOfTheLibrarysFolderAreParts() throws IOException {
     Files.createDirectories(folder.resolve("library/kv"));
-    write("library/modules.txt", "kv/kv.upg kv/parts.upg\n");
+    write("library/.upg-library", "");
     write("library/kv/kv.upg",
         "## A store.\nmodule kv\n\n## Twice.\nfun twice(n: int) -> int {\n  return doubled(n)\n}\n");
     write("library/kv/parts.upg", "module kv\n\n## Doubles.\nfun doubled(n: int) -> int {\n  return n + n\n}\n");
@@ -71,9 +71,26 @@ class LintCommandTest {
     var wrong = new Session(folder).run("lint", "--format", "concise", "library");
     assertTrue(wrong.out().startsWith("library/kv/parts.upg:6:14: error[UPG2001]"), wrong.out());
     assertTrue(wrong.out().endsWith("\n1 error in 1 of 2 files\n"), wrong.out());
-    write("library/kv/parts.upg", "module store\n\n## Doubles.\nfun doubled(n: int) -> int {\n  return n + n\n}\n");
-    var elsewhere = new Session(folder).run("lint", "--format", "concise", "library/kv/parts.upg");
-    assertTrue(elsewhere.out().contains("This file belongs to the module `kv`"), elsewhere.out());
+  }
+
+  @Test
+  void aScriptOfTheLibraryIsLintedWithItsCommand() throws IOException {
+    Files.createDirectories(folder.resolve("library/kv"));
+    write("library/.upg-library", "");
+    write("library/kv/kv.upg", """
+        ## A store.
+        module kv
+
+        ## Reads.
+        probe read(node: node) -> string { return (probe node "${raw script("read.sh")}").stdout }
+        """);
+    var missing = new Session(folder).run("lint", "--format", "concise", "library");
+    assertTrue(missing.out().contains("`script`"), missing.out());
+    write("library/kv/read.sh", "cat \"${FILE:-data}\"\n");
+    assertEquals("no problems in 1 file\n", new Session(folder).run("lint", "--format", "concise", "library").out());
+    write("library/kv/read.sh", "systemctl stop kv\n");
+    var changing = new Session(folder).run("lint", "--format", "concise", "library");
+    assertTrue(changing.out().contains("library/kv/kv.upg:5:"), changing.out());
   }
 
   @Test

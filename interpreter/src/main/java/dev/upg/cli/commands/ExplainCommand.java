@@ -3,11 +3,9 @@ package dev.upg.cli.commands;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.cli.terminal.Suggestion;
 import dev.upg.language.diagnostic.Code;
-import dev.upg.language.diagnostic.FindingCode;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -32,7 +30,7 @@ final class ExplainCommand extends Subcommand {
         .or(() -> Reference.about(wanted)).or(() -> findings(wanted.strip()));
     if (found.isEmpty()) {
       var codes = Stream.concat(Arrays.stream(Code.values()).map(Code::id),
-          FindingCode.all().stream().map(FindingCode::name));
+          new FindingPages().codes());
       return environment.refuse("Unknown code `" + wanted + "`"
           + Suggestion.of(wanted, Stream.concat(codes, Reference.words()).toList())
           + "\nRun `upg explain` to list all codes.");
@@ -42,11 +40,7 @@ final class ExplainCommand extends Subcommand {
   }
 
   private static Optional<String> findings(String wanted) {
-    var codes = wanted.equals("findings") ? FindingCode.all() : FindingCode.named(wanted);
-    if (codes.isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(codes.stream().map(FindingCode::describe).collect(Collectors.joining("\n")));
+    return wanted.equals("findings") ? Optional.of(new FindingPages().list()) : new FindingPages().about(wanted);
   }
 
   private int list() {

@@ -116,8 +116,12 @@ public final class Compiler {
   }
 
   /** A file of the library's own folder is a part of a module, not one by itself. */
-  private Optional<Compilation> part(SourceFile file, Path path) {
-    return libraryFolder(file, path).flatMap(folder -> folder.check(file, path)).map(checked -> {
+  private Optional<Compilation> part(SourceFile text, Path path) {
+    return libraryFolder(text, path).flatMap(folder -> part(LibraryFolder.withScripts(text, path), path, folder));
+  }
+
+  private static Optional<Compilation> part(SourceFile file, Path path, LibraryFolder folder) {
+    return folder.check(file, path).map(checked -> {
       var errors = checked.found().stream().filter(one -> one.severity() != Severity.WARNING).toList();
       var here = checked.found().stream()
           .filter(one -> one.at().filter(label -> label.span().file() == file).isPresent()).toList();

@@ -19,13 +19,11 @@ import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.SourceUnit.Use;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,8 +39,8 @@ import java.util.stream.Stream;
 public final class Library implements ModuleSource {
   /** The names of its files start with this. */
   public static final String PREFIX = "stdlib/";
-  /** Lists the files: a line for each module, the file with its name first. */
-  static final String LIST = "modules.txt";
+  /** The build writes it: see the pom of {@code stdlib}. */
+  private static final String LIST = "files.txt";
   private static final String FOLDER = "/upg/";
 
   /** The files of each module, the one with its name first. */
@@ -56,20 +54,7 @@ public final class Library implements ModuleSource {
   }
 
   public static Library standard() {
-    return new Library(modulePaths(Resources.text(FOLDER + LIST)), Map.of());
-  }
-
-  /** The files of each module, relative to the folder of the list. */
-  static Map<String, List<String>> modulePaths(String list) {
-    var paths = new LinkedHashMap<String, List<String>>();
-    for (var line : list.split("\\R")) {
-      if (!line.isBlank()) {
-        var files = List.of(line.split(" "));
-        var file = files.getFirst().substring(files.getFirst().lastIndexOf('/') + 1);
-        paths.put(file.substring(0, file.length() - ".upg".length()), files);
-      }
-    }
-    return paths;
+    return new Library(ModuleFiles.listed(Resources.text(FOLDER + LIST)), Map.of());
   }
 
   /**
@@ -78,12 +63,8 @@ public final class Library implements ModuleSource {
    * @param texts by the names that messages use, such as {@code stdlib/http/http.upg}
    */
   public static Library of(Map<String, String> texts) {
-    var paths = new LinkedHashMap<String, List<String>>();
-    new TreeMap<>(texts)
-        .forEach((name, text) -> Pattern.compile("(?m)^module (\\w+)").matcher(text).results().findFirst()
-            .ifPresent(module -> paths.computeIfAbsent(module.group(1), any -> new ArrayList<>())
-                .add(name.substring(PREFIX.length()))));
-    paths.forEach((name, files) -> files.sort(Comparator.comparing(file -> !file.endsWith("/" + name + ".upg"))));
+    var paths = ModuleFiles.of(texts.entrySet().stream()
+        .collect(Collectors.toMap(file -> file.getKey().substring(PREFIX.length()), Map.Entry::getValue)));
     var standard = standard().paths;
     BuiltInModules.ALL.forEach(name -> paths.putIfAbsent(name, standard.get(name)));
     return new Library(paths, texts);
@@ -222,14 +203,25 @@ public final class Library implements ModuleSource {
     };
   }
 
-  /** The text of every file, including the list of modules, by the name that messages use. */
+  /** The text of every file, including the scripts, by the name that messages use. */
   public Map<String, String> files() {
-    return Stream.concat(Stream.of(LIST), paths.values().stream().flatMap(List::stream)).map(this::source)
+    return paths.values().stream().flatMap(List::stream).map(this::source)
+        .flatMap(file -> Stream.concat(Stream.of(file), file.scripts().values().stream())).distinct()
         .collect(Collectors.toMap(SourceFile::name, SourceFile::text));
   }
 
+  /** The files of a module, without its scripts. */
+  List<SourceFile> sources(String module) {
+    return paths.get(module).stream().map(this::source).toList();
+  }
+
   private SourceFile source(String file) {
-    var name = PREFIX + file;
-    return new SourceFile(name, texts.containsKey(name) ? texts.get(name) : Resources.text(FOLDER + file));
+    var directory = file.substring(0, file.lastIndexOf('/') + 1);
+    return new SourceFile(PREFIX + file, text(file).orElseThrow(() -> new IllegalStateException("upg lacks " + file)))
+        .withScripts(script -> text(directory + script));
+  }
+
+  private Optional<String> text(String file) {
+    return Optional.ofNullable(texts.get(PREFIX + file)).or(() -> Resources.find(FOLDER + file));
   }
 }

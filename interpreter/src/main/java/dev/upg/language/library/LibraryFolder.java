@@ -13,6 +13,8 @@ import dev.upg.language.source.SourceFile;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.SourceUnit.Use;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +33,8 @@ import java.util.stream.Stream;
  * told. Threads may share it.
  */
 public final class LibraryFolder implements ModuleSource {
+  private static final String MARK = ".upg-library";
+
   private final Path folder;
   private final Map<String, List<String>> paths;
   private final Library built;
@@ -47,7 +52,7 @@ public final class LibraryFolder implements ModuleSource {
   public record Checked(Optional<CheckedModule> module, List<Diagnostic> found) {}
 
   /**
-   * @param folder with the list of modules
+   * @param folder for which {@link #isOne} holds
    * @param known a file of it
    * @param knownAs how messages name that file
    * @param built what stands for a built-in module that has mistakes, or is being checked
@@ -59,16 +64,33 @@ public final class LibraryFolder implements ModuleSource {
     this.known = known;
     this.knownAs = knownAs;
     this.built = built;
-    var list = SourceReader.read(folder.resolve(Library.LIST), new Diagnostics());
-    this.paths = Library.modulePaths(list.map(SourceFile::text).orElse(""));
+    this.paths = ModuleFiles.of(texts(folder));
+  }
+
+  private static Map<String, String> texts(Path folder) {
+    try (var files = Files.walk(folder, 2)) {
+      return files.filter(file -> file.toString().endsWith(".upg")).collect(
+          Collectors.toMap(file -> folder.relativize(file).toString(), file -> text(file).orElse("")));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Optional<String> text(Path file) {
+    return SourceReader.read(file, new Diagnostics()).map(SourceFile::text);
+  }
+
+  /** A file of the library's folder with the scripts beside it. */
+  public static SourceFile withScripts(SourceFile text, Path file) {
+    return text.withScripts(script -> text(file.resolveSibling(script)));
   }
 
   /** Whether a folder is the library's. */
   public static boolean isOne(Path folder) {
-    return Files.isRegularFile(folder.resolve(Library.LIST));
+    return Files.isRegularFile(folder.resolve(MARK));
   }
 
-  /** The module that a file is a part of, with this text in its place; empty for a file that isn't listed. */
+  /** The module that a file is a part of, with this text in its place; empty for a file that declares no module. */
   public synchronized Optional<Checked> check(SourceFile text, Path file) {
     for (var name : paths.keySet()) {
       for (var path : paths.get(name)) {
@@ -80,7 +102,7 @@ public final class LibraryFolder implements ModuleSource {
     return Optional.empty();
   }
 
-  /** Inspects a file together with the other files of its module; empty for a file that isn't listed. */
+  /** Inspects a file together with the other files of its module; empty for a file that declares no module. */
   public synchronized Optional<Inspection> inspect(SourceUnit.Module part, Path file) {
     var listed = paths.getOrDefault(part.name().text(), List.of());
     var own = folder.relativize(file).toString();
@@ -118,7 +140,7 @@ public final class LibraryFolder implements ModuleSource {
     var shown = knownAs.resolveSibling(known.getParent().relativize(file)).normalize();
     var unsaved = Optional.ofNullable(texts.apply(shown.toString()))
         .map(text -> new SourceFile(shown.toString(), text));
-    return parse(unsaved.or(() -> SourceReader.read(file, shown, diagnostics)), diagnostics);
+    return parse(unsaved.or(() -> SourceReader.read(file, shown, diagnostics)).map(text -> withScripts(text, file)), diagnostics);
   }
 
   private static Read parse(Optional<SourceFile> text, Diagnostics diagnostics) {
@@ -133,7 +155,7 @@ public final class LibraryFolder implements ModuleSource {
     }
     diagnostics
         .add(Diagnostic.error(Code.UNKNOWN_MODULE, "This file belongs to the module `" + name + "`", part.name().span(),
-            "according to `" + Library.LIST + "`").help("Write `module " + name + "`, or list the file elsewhere."));
+            "as it was saved").help("Write `module " + name + "`, or save the file."));
     return false;
   }
 

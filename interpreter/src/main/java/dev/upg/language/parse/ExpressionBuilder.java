@@ -121,7 +121,7 @@ final class ExpressionBuilder extends Family {
       case MemberSuffixContext context ->
         new Expression.Member(whole, target, name(context.name), context.OPTIONAL_DOT() != null);
       case CallSuffixContext context ->
-        new Expression.Call(whole, target, context.argument().stream().map(this::argument).toList());
+        ScriptFiles.resolve(new Expression.Call(whole, target, context.argument().stream().map(this::argument).toList()));
       case IndexSuffixContext context -> new Expression.Index(whole, target, build(context.index));
       default -> throw unknown(suffix);
     };
@@ -193,18 +193,22 @@ final class ExpressionBuilder extends Family {
   }
 
   Expression.Template template(TemplateContext template) {
-    return switch (template) {
-      case StringTemplateContext context -> new Expression.Template(span(context), parts(context.templatePart()));
-      case RawTemplateContext context ->
-        new Expression.Template(span(context), Indentation.strip(parts(context.templatePart())));
+    var parts = switch (template) {
+      case StringTemplateContext context -> parts(context.templatePart());
+      case RawTemplateContext context -> Indentation.strip(parts(context.templatePart()));
       default -> throw unknown(template);
     };
+    return new Expression.Template(span(template), joined(parts.stream().map(ScriptFiles::include).toList()));
   }
 
   private List<TemplatePart> parts(List<TemplatePartContext> contexts) {
+    return joined(contexts.stream().map(this::part).toList());
+  }
+
+  /** Makes one part of adjacent texts. */
+  private static List<TemplatePart> joined(List<TemplatePart> parts) {
     var result = new ArrayList<TemplatePart>();
-    for (var context : contexts) {
-      var part = part(context);
+    for (var part : parts) {
       if (part instanceof TemplatePart.Text(var span, var text) && !result.isEmpty()
           && result.getLast() instanceof TemplatePart.Text(var before, var textBefore)) {
         result.set(result.size() - 1, new TemplatePart.Text(before.to(span), textBefore + text));

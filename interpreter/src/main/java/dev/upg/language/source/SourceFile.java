@@ -1,6 +1,12 @@
 package dev.upg.language.source;
 
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -9,10 +15,13 @@ import java.util.stream.IntStream;
  * @param name how messages call it: the path as given on the command line, or {@code stdlib/pegasus/cluster.upg}
  */
 public final class SourceFile {
+  private static final Pattern SCRIPT = Pattern.compile("script\\(\"(\\w[-.\\w]*)\"\\)");
+
   private final String name;
   private final String text;
   private final boolean holdsSecrets;
   private final int[] lineStarts;
+  private final Map<String, SourceFile> scripts;
 
   public SourceFile(String name, String text) {
     this(name, text, false);
@@ -20,10 +29,33 @@ public final class SourceFile {
 
   /** @param holdsSecrets whether its values may be passwords, so that only what a message is about is shown of a line */
   public SourceFile(String name, String text, boolean holdsSecrets) {
+    this(name, text, holdsSecrets, Map.of());
+  }
+
+  private SourceFile(String name, String text, boolean holdsSecrets, Map<String, SourceFile> scripts) {
+    this.scripts = scripts;
     this.name = name;
     this.text = text;
     this.holdsSecrets = holdsSecrets;
     this.lineStarts = lineStarts(text);
+  }
+
+  /**
+   * This file of the library with those that it names as {@code script("NAME")}.
+   *
+   * @param beside returns the text of a file in the same directory
+   */
+  public SourceFile withScripts(Function<String, Optional<String>> beside) {
+    var directory = name.substring(0, name.lastIndexOf('/') + 1);
+    var found = new TreeMap<String, SourceFile>();
+    SCRIPT.matcher(text).results().map(call -> call.group(1)).forEach(
+        script -> beside.apply(script).ifPresent(code -> found.put(script, new SourceFile(directory + script, code))));
+    return new SourceFile(name, text, holdsSecrets, Collections.unmodifiableMap(found));
+  }
+
+  /** By the names that this file uses for them. */
+  public Map<String, SourceFile> scripts() {
+    return scripts;
   }
 
   public boolean holdsSecrets() {

@@ -2,6 +2,7 @@ package dev.upg.run.eval;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.FindingCode;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.source.Span;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Refuses to continue a rollback while a node may be down, and says what to do. {@link DownNodes} decides when that matters. */
 record SecondOutage(Frame frame) {
-  private static final String ACCEPT = "may-be-down";
+  private static final String ACCEPT = FindingCode.MAY_BE_DOWN;
 
   /** Fails unless these nodes are up before a change of {@code next}. */
   void requireUp(List<String> nodes, String next, ChangeMeaning change, Span at) {

@@ -56,7 +56,10 @@ public final class RunIdentity {
 
   static Map<String, String> files(CheckedModule playbook) {
     var files = new TreeMap<String, String>();
-    Consumer<Span> add = part -> files.put(part.file().name(), part.file().text());
+    Consumer<Span> add = part -> {
+      files.put(part.file().name(), part.file().text());
+      part.file().scripts().values().forEach(script -> files.put(script.name(), script.text()));
+    };
     for (var module : playbook.reachableModules()) {
       add.accept(module.unit().span());
       // A part of a library module may have only imports, types or re-exports.

@@ -1,6 +1,7 @@
 package dev.upg.run.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
 import dev.upg.language.check.BuiltInModules;
@@ -9,11 +10,15 @@ import dev.upg.language.check.Mark;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
+import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.type.Signature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +49,9 @@ class PinnedLibraryTest {
       Files.createDirectories(folder.resolve(file.getKey()).getParent());
       Files.writeString(folder.resolve(file.getKey()), file.getValue());
     }
+    if (texts.containsKey("stdlib/modules.txt")) {
+      Files.writeString(folder.resolve("stdlib/.upg-library"), "");
+    }
     var compiler = new Compiler(Library.standard());
     // Each part has the errors of its whole module, so the first stands for all.
     var laterParts = texts.getOrDefault("stdlib/modules.txt", "").lines()
@@ -62,9 +70,24 @@ class PinnedLibraryTest {
   @Test
   void aRunStoresEveryPartOfTheModulesThatItUses() {
     var library = Library.standard();
-    var stored = new HashSet<>(Set.of("stdlib/modules.txt"));
+    var stored = new HashSet<String>();
     library.libraryModules().forEach(name -> stored.addAll(RunIdentity.files(library.load(name)).keySet()));
     assertEquals(List.of(), library.files().keySet().stream().filter(name -> !stored.contains(name)).toList());
+  }
+
+  @Test
+  void aStoredRunSendsItsOwnCopyOfAScript() {
+    var texts = new HashMap<>(Library.standard().files());
+    texts.replaceAll((name, text) -> name.endsWith(".sh") ? "echo stored\n" : text);
+    var stored = Library.of(texts);
+    var commands = new ArrayList<String>();
+    Children.walk(stored.load("proc").unit(), node -> {
+      if (node instanceof Expression.RemoteCommand command) {
+        commands.add(command.command().outline());
+      }
+    });
+    assertTrue(commands.stream().anyMatch(command -> command.contains("echo stored")), commands::toString);
+    assertTrue(stored.hasOtherLibrary());
   }
 
   @Test

@@ -108,6 +108,11 @@ class AuditTest {
     Children.walk(declaration, node -> {
       if (node instanceof Expression.Template template) {
         strings.add(template.span().text());
+        template.span().file().scripts().forEach((name, script) -> {
+          if (template.span().text().contains("script(\"" + name + "\")")) {
+            strings.add(script.text());
+          }
+        });
       }
     });
     return strings.stream().anyMatch(AuditTest::isDestructive);

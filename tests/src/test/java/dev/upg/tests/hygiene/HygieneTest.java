@@ -10,7 +10,9 @@ import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
+import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Docs;
 import dev.upg.run.builtin.Natives;
 import dev.upg.tests.check.Programs;
@@ -92,18 +94,29 @@ final class HygieneTest {
 
   @Gate
   @Test
-  void everyFileOfTheLibraryIsListedAndChecks() {
-    var modules = Golden.read(LIBRARY.resolve("modules.txt")).lines().filter(line -> !line.isBlank()).toList();
-    var listed = modules.stream().flatMap(line -> Stream.of(line.split(" ")))
-        .collect(Collectors.toCollection(TreeSet::new));
-    var files = Golden.files(LIBRARY, ".upg").stream().map(file -> LIBRARY.relativize(file).toString())
-        .collect(Collectors.toCollection(TreeSet::new));
-    assertEquals(files, listed);
-    assertEquals(modules.size(), Library.standard().signatures().size());
+  void everyFileOfTheLibraryIsUsedAndChecks() {
+    var library = Library.standard();
+    var files = Golden.files(LIBRARY, "").stream().filter(file -> Files.isRegularFile(file) && !file.endsWith(".upg-library"))
+        .map(file -> Library.PREFIX + LIBRARY.relativize(file)).collect(Collectors.toCollection(TreeSet::new));
+    assertEquals(files, new TreeSet<>(library.files().keySet()));
     // As the command checks them: what is in their functions, too. Each part has the errors of its whole module.
-    var compiler = new Compiler(Library.standard());
-    modules.stream().map(line -> LIBRARY.resolve(line.split(" ", 2)[0])).forEach(file -> assertEquals("",
+    var compiler = new Compiler(library);
+    library.libraryModules().stream().map(name -> library.load(name).unit().span().file().name())
+        .map(name -> LIBRARY.resolve(name.substring(Library.PREFIX.length()))).forEach(file -> assertEquals("",
         Programs.rendered(compiler.compile(new SourceFile(file.toString(), Golden.read(file)), file).diagnostics())));
+  }
+
+  @Test
+  void aScriptOfTwentyLinesIsAFile() {
+    var library = Library.standard();
+    var places = new TreeSet<String>();
+    library.libraryModules().forEach(module -> Children.walk(library.load(module).unit(), node -> {
+      // The quotes have lines of their own.
+      if (node instanceof Expression.Template text && text.span().text().lines().count() - 2 >= 20) {
+        places.add(text.span().toString());
+      }
+    }));
+    assertEquals(Set.of(), places);
   }
 
   @Test
