@@ -112,6 +112,10 @@ record Scopes(Ledger ledger, Reporter reporter, Clock clock, HarmfulScopes harmf
       throw bug;
     }
     boolean completed = ledger.isComplete(frame.position());
+    if (!completed) {
+      // A failure inside was handled, and a resume continues there.
+      new LapsedChecks(with, frame).beforeLeaving();
+    }
     var failed = scope.leave(completed, completed && returned.isEmpty());
     if (failed.isPresent()) {
       throw failed.get();

@@ -45,6 +45,15 @@ final class RareScenariosTest {
   }
 
   @Test
+  void aDrainLapsesWithAScopeThatIsLeftAfterARescuedRestore() throws IOException {
+    play(statement(1, Kind.NODES, 0, Set.of(),
+        statement(2, Kind.SCOPE, 1, Set.of(Option.DRAINS),
+            statement(3, Kind.TRY, 0, Set.of(Option.RESCUE), statement(4, Kind.SCOPE, 0, Set.of()),
+                statement(5, Kind.WORK, 0, Set.of())))),
+        new Disaster(Disaster.Kind.FAILED_COMMAND, 4, 1, 0), new Round(true, List.of(), false, List.of()));
+  }
+
+  @Test
   void workThatStartsOverKeepsTheListOfAScopeInForce() throws IOException {
     play(statement(1, Kind.NODES, 0, Set.of(), statement(2, Kind.RESTART, 1, Set.of()),
         statement(3, Kind.TASKS, 1, Set.of(Option.PROBED),
