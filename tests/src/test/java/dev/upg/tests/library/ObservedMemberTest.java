@@ -225,6 +225,22 @@ class ObservedMemberTest extends ToyJobs {
     assertEnds(upgrade(INSTALL, on("a")), 0, "a: the installed files have another version than 2.0");
   }
 
+  @Test
+  void aServerThatKeepsLeadingIsStoppedOnlyIfThatIsAccepted() throws IOException {
+    editModule("rm -f ../leader", "true");
+    write("leader", "a");
+    assertEnds(upgrade(INSTALL, on("a", "heal_timeout=2s")), FAILED, "[still-leader]");
+    assertFalse(events().contains("stop-a"));
+    assertEnds(session.run("resume", "--accept", "still-leader=an election is fine"), 0);
+  }
+
+  @Test
+  void noRunBeginsIfAllServersShareDataWithOneThatIsGivenUp() throws IOException {
+    editModule("[node.shard]", "[\"all\"]");
+    assertEnds(upgrade(INSTALL, "--give-up", "b", "--reason", "its disk has failed"), FAILED, "[given-up]");
+    assertEquals("", events());
+  }
+
   private void hangOnVersionThree() throws IOException {
     declareConversion();
     editModule("_read(node, \"running\").find(\".+\")", "_read(node, \"running\").find(\"^[12].+\")");
