@@ -7,6 +7,7 @@ import dev.upg.tests.check.Programs;
 import dev.upg.tests.ci.ProjectCopy.Result;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,9 +23,15 @@ final class NewFilesTest {
     assumeTrue(project.run("sh", "-c", "command -v shellcheck").code() == 0, "shellcheck isn't installed");
     var files = project.run(".ci/new-files");
     assertEquals(0, files.code(), files.output());
-    var command = Stream.concat(Stream.of("env", "SHELLCHECK_OPTS=", "shellcheck", "--norc", "--"),
-        files.output().lines().filter(file -> !file.endsWith(".java")));
-    assertEquals(new Result(0, ""), project.run(command.toArray(String[]::new)));
+    var scripts = files.output().lines().filter(file -> !file.endsWith(".java")).collect(Collectors.partitioningBy(file -> file.startsWith("stdlib/")));
+    assertEquals(new Result(0, ""), shellcheck(project, List.of("--norc"), scripts.get(false)));
+    // These are parts of commands, and have their own .shellcheckrc.
+    assertEquals(new Result(0, ""), shellcheck(project, List.of(), scripts.get(true)));
+  }
+
+  private static Result shellcheck(ProjectCopy project, List<String> options, List<String> files) throws Exception {
+    return project.run(Stream.of(List.of("env", "SHELLCHECK_OPTS=", "shellcheck"), options, List.of("--"), files)
+        .flatMap(List::stream).toArray(String[]::new));
   }
 
   @Test

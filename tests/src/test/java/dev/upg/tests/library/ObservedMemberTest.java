@@ -241,6 +241,60 @@ class ObservedMemberTest extends ToyJobs {
     assertEquals("", events());
   }
 
+  @Test
+  void aRollbackLeavesAServerAloneThatStartsDuringItsHook() throws IOException {
+    declareConversion();
+    write("a/broken-2.0", "");
+    var hook = "before_each=cd DIR/a; [ ! -e cured ] || { rm broken-2.0; sh start; }";
+    assertEnds(upgrade(INSTALL, on("a", hook)), FAILED);
+    write("a/cured", "");
+    assertEnds(session.run("rollback", "--yes"), FAILED, "it converts the data");
+    assertEquals("2.0", read("a/running"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"command=test -e fixed", "command=test -e fixed || touch broken-2.0"})
+  void aResumeChecksTheNextStartAgain(String failure) throws IOException {
+    editModule("return server(node).next_options(release, \"--wipe\").map(one -> server(node).unsafe_at_restart(one.name, one.source,",
+        "return _read(node, \"flags\").words().map(one -> server(node).unsafe_at_restart(one, \"flags\",");
+    assertEnds(upgrade(INSTALL, on("a", failure)), FAILED);
+    shell("cd a; touch fixed; rm -f broken-2.0; echo --wipe > flags");
+    assertEnds(session.run("resume"), FAILED, "a was not started", "[unsafe-at-restart]");
+    assertEquals("stop-a", events());
+    write("a/flags", "");
+    assertEnds(session.run("resume"), 0);
+  }
+
+  @Test
+  void aRestartStartsNoConvertingFilesThatTheOthersRun() throws IOException {
+    declareConversion();
+    assertEnds(upgrade(INSTALL, on("b,c")), 0);
+    kill("a");
+    write("a/installed", "2.0");
+    assertEnds(run("restart.upg", on("a")), FAILED, "upg last saw it run 1.0", "Use upgrade.upg");
+    assertFalse(events().contains("start-a"));
+  }
+
+  @Test
+  void nobodyIsAdvisedToStartAServerWithAHazardBeforeItsTurn() throws IOException {
+    editModule("action hand_over", """
+        fun manual_start_problems() -> list<string> { return ["its disk is empty"] }
+        action hand_over""");
+    var result = run("restart.upg", on("a", "before_each=rm -f DIR/b/running; sleep 1", "heal_timeout=2s"));
+    assertEnds(result, FAILED, "its disk is empty");
+    assertFalse(result.seen().contains("is down: start it"), result.seen());
+  }
+
+  @Test
+  void aStoppedServerGoesBeforeOneThatWaitsForItsQuorum() throws IOException {
+    editModule("action hand_over", """
+        probe is_down(node: Member) -> bool { return running_version(node) == none or node.name == "a" and _read(node, "../c/running") == "" }
+        action hand_over""");
+    kill("c");
+    assertEnds(run("restart.upg", on("a,c")), 0);
+    assertEquals("start-c stop-a start-a", events().replace("stop-c ", ""));
+  }
+
   private void hangOnVersionThree() throws IOException {
     declareConversion();
     editModule("_read(node, \"running\").find(\".+\")", "_read(node, \"running\").find(\"^[12].+\")");
