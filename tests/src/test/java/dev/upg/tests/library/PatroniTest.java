@@ -39,6 +39,7 @@ class PatroniTest {
   private static final String PLAYBOOK = """
       playbook "Patroni"
       use patroni
+      use report
       use service
       inventory { group pg { nodes 3; home: path = "/"; port: int; address: string?; member: string?; config: path?; data_dir: path? } }
       let cluster = patroni.Cluster(servers: pg)
@@ -47,7 +48,8 @@ class PatroniTest {
 
   private static final String FINDINGS = """
       let release = service.Release(version: version("15.18"), command: "true")
-      say cluster.upgrade_findings(release, down: cluster.down(), expected_changes: ["slot:spare", "shared_buffers"]).join("; ")
+      let rollout = service.Rollout(release, cluster.down(), expected_changes: ["slot:spare", "shared_buffers"])
+      say cluster.check_rollout(rollout).map(one -> "[${one.code}] ${report.texts([one])[0]}").join("; ")
       """;
   private static final String NO_SLOTS = "{\"settings\": {\"fsync\": \"on\"}, \"standby_names\": \"\", \"slots\": []}";
   private static final List<String> DATA = List.of("postgresql.conf", "postgresql.base.conf", "postgresql.auto.conf",
@@ -101,7 +103,7 @@ class PatroniTest {
   @Thorough
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      sql-pg-1~\\[]~[{"slot_name": "cdc", "slot_type": "logical"}] | would lose the logical slot cdc. Add it to `slots`
+      sql-pg-1~\\[]~[{"slot_name": "cdc", "slot_type": "logical"}] | [loses-slot] the switchover would lose the logical slot cdc. Add it to `slots`
       sql-pg-1~\\[]~[{"slot_name": "barman", "slot_type": "physical"}] | would lose the physical slot barman
       sql-pg-1~\\[]~[{"slot_name": "pg_2", "slot_type": "physical"}, {"slot_name": "spare", "slot_type": "logical"}] |
       sql-pg-1~\\[]~[{"slot_name": "wal", "slot_type": "physical"}] & config~}~, "slots": {"wal": null}} |
@@ -110,10 +112,10 @@ class PatroniTest {
       sql-pg-1~\\[]~[{"slot_name": "cdc", "slot_type": "logical", "failover": true}] | Turn on `sync_replication_slots` on pg-2
       sql-.*~.*~ & pg-1~}]~}, {"application_name": "debezium", "state": "streaming"}] | (reader:debezium), and `psql` can't connect to list them
       sql-.*~.*~ & pg-1~}]~}, {"application_name": "debezium", "state": "streaming"}] & config~}~, "slots": {"cdc": {}}} |
-      sql-.*~.*~ & config~}~, "ignore_slots": [{"name": "cdc"}]} | (slot:cdc)
+      sql-.*~.*~ & config~}~, "ignore_slots": [{"name": "cdc"}]} | [may-lose-slot] pg-1: the switchover may lose replication slots that aren't in Patroni's `slots` (slot:cdc)
       sql-.*~.*~ & config~}~, "postgresql": {"use_slots": false, "parameters": {"wal_level": "logical"}}} | (slot:unnamed)
       config~}~, "synchronous_mode_strict": true} |
-      config~}~, "synchronous_mode_strict": true} & cluster~"role": "replica"~$0, "tags": {"nosync": true} | pg-2: during its restart, every commit would wait
+      config~}~, "synchronous_mode_strict": true} & cluster~"role": "replica"~$0, "tags": {"nosync": true} | [blocks-writes] pg-2: during its restart, every commit would wait
       config~true}~"quorum", "synchronous_mode_strict": "on"} & cluster~"role": "replica"~$0, "tags": {"sync_priority": 0} | pg-2: during its restart, every commit
       config~}~, "synchronous_mode_strict": true} & cluster~"role": "replica"~$0, "tags": {"replicatefrom": "pg-2"} | pg-2: during its restart, every commit
       config~}~, "synchronous_mode_strict": true, "synchronous_node_count": 2} | only 1 of the 2 standbys
@@ -123,31 +125,32 @@ class PatroniTest {
       config~true~false & sql-.*~.*~ | pg-2: during its restart, every commit would wait
       cluster~"lag": 0~"tags": {"nofailover": false, "failover_priority": 0} |
       cluster~"lag": 0~"tags": {"failover_priority": "0"} | no replica can be promoted: pg-2 has the tag `failover_priority: 0`
-      cluster~"lag": 0~"tags": {"nostream": true} | no replica can be promoted: pg-2 has the tag `nostream`
-      sql-pg-2~"fsync": "on"}~"huge_pages": "try"}, "edited": {"huge_pages": "/etc/a.conf"} | pg-2: its restart would also apply an edit of huge_pages in /etc/a.conf
+      cluster~"lag": 0~"tags": {"nostream": true} | [no-candidate] no replica can be promoted: pg-2 has the tag `nostream`
+      sql-pg-2~"fsync": "on"}~"huge_pages": "try"}, "edited": {"huge_pages": "/etc/a.conf"} | [pending-settings] pg-2: its restart would also apply an edit of huge_pages in /etc/a.conf
       sql-pg-2~"fsync": "on"}~"shared_buffers": "1"}, "edited": {"shared_buffers": "/etc/a.conf"} |
-      sql-pg-3~"slots"~"hba": ["line 4: invalid connection type"], $0 | pg-3: wouldn't start with its pg_hba.conf: line 4
+      sql-pg-3~"slots"~"hba": ["line 4: invalid connection type"], $0 | [rejected-configuration] pg-3: wouldn't start with its pg_hba.conf: line 4
       pg-1~"pg-3"(?<x>[^}]*)streaming~"other"${x}startup & pg-3~(?<=replayed_location": )67(?<x>[^}]*})~1${x}, "tags": {"nostream": true} |
       pg-1~"location": \\d+~"location": null | pg-1 doesn't report its WAL position
       pg-1~}]~}, {"application_name": "pg_basebackup", "state": "backup"}] | pg-1: a base backup is running
       pg-3~"timeline"~"pending_restart": true, "pending_restart_reason": {"wal_level": {}}, $0 | add wal_level to `expected_changes`
       pg-3~"timeline"~"pending_restart": true, "pending_restart_reason": {"shared_buffers": {}}, $0 |
       pg-3~.*~{"state": "start failed", "role": "replica"} |
-      pg-3~.*~{"state": "start failed", "role": "replica"} & cluster~]~], "pause": true | pg-3: is down while the cluster is paused
+      pg-3~.*~{"state": "start failed", "role": "replica"} & cluster~]~], "pause": true | [down-while-paused] pg-3: is down while the cluster is paused
       pg-3~.*~{"state": "stopped", "role": "demoted"} | pg-3: stopped
       pg-3~.*~{"state": "creating replica", "role": "replica"} | pg-3: creating replica
-      post~.*~401 not authenticated | pg-1: its API would refuse a pause or a switchover (401 not authenticated). Check `user` and `password`
+      post~.*~401 not authenticated | [login-refused] pg-1: its API would refuse a pause or a switchover (401 not authenticated). Check `user` and `password`
       post~.*~403 client certificate required | Set `certificate` and `key`
       post~.*~403 Access is denied | `restapi.allowlist`
       pg-3~.*~{} | pg-3: not responding
       pg-3~150017~150018 & pg-1~"pg-3"(?<x>[^}]*)streaming~"pg-3"${x}startup | pg-3 is not streaming
-      pg-3~"timeline"~"watchdog_failed": true, $0 | pg-3: can't be promoted
+      pg-3~"timeline"~"watchdog_failed": true, $0 | [watchdog-failed] pg-3: can't be promoted
       pg-3~"timeline"~"watchdog_failed": true, $0 & cluster~"role": "replica"~$0, "tags": {"nosync": true} |
       config~true~false & cluster~sync_standby~replica & pg-2~"timeline"~"watchdog_failed": true, $0 |
       config~true~false & cluster~sync_standby~replica & pg-[23]~"timeline"~"watchdog_failed": true, $0 | pg-2: can't be promoted
-      config~}~, "maximum_lag_on_failover": 100} & pg-1~67248968~67249968 | lags by more than `maximum_lag_on_failover`
+      config~}~, "maximum_lag_on_failover": 100} & pg-1~67248968~67249968 | [candidate-lags] pg-2: can't be promoted, because it lags by more than `maximum_lag_on_failover`
       cluster~127.191.118.2:24244~127.191.118.1:24244 | another server responds there
-      postgresql.auto.conf-pg-2~^~recovery_target_time = '2026-01-01' | pg-2: recovery_target_time is set in
+      cluster~127.191.118.3:24244~127.191.118.1:24244 | [candidate-unreachable] pg-3: can't be promoted
+      postgresql.auto.conf-pg-2~^~recovery_target_time = '2026-01-01' | [unsafe-at-restart] pg-2: recovery_target_time is set in
       conf.d/a.conf-pg-1~^~zero_damaged_pages on # once | pg-1: zero_damaged_pages is set in
       conf.d/a.conf-pg-1~^~#zero_damaged_pages = on |
       postgresql.base.conf-pg-3~$~ignore_checksum_failure='off' |
@@ -173,7 +176,16 @@ class PatroniTest {
   void anImageIsRefused() throws IOException {
     run((name, body) -> body,
         "cluster.preflight(service.Rollout(service.Release(version(\"15.18\"), image: \"postgres:15.18\")))")
-        .assertEnds(Optional.of("upg can't replace Patroni's container"));
+        .assertEnds(Optional.of("nothing was changed: unsupported-image"));
+  }
+
+  @Test
+  void theDataDirectoryNeedsRoom() throws IOException {
+    run((name, body) -> body, """
+        let release = service.Release(version("15.18"), command: "true")
+        cluster.preflight(service.Rollout(release, room: 1000TiB))
+        """).assertEnds(Optional.of("/pg-1/data. Free up disk space without deleting the server's files, "
+        + "or lower `room` [no-room]"));
   }
 
   /** The edits apply from the installation on. Only a member that it has left stopped gets the request. */
