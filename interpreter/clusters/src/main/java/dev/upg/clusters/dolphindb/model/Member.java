@@ -3,6 +3,8 @@ package dev.upg.clusters.dolphindb.model;
 import dev.upg.clusters.model.ServerProcess;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
 /** One node of the cluster: what its process is at. Guarded by the model's monitor. */
 public final class Member extends ServerProcess<Mode, String> {
@@ -13,6 +15,7 @@ public final class Member extends ServerProcess<Mode, String> {
 
   private final String host;
   private final int port;
+  private final List<String> topics = new ArrayList<>();
   private State state = State.DOWN;
   private Instant stateSince;
   private Instant ready;
@@ -48,8 +51,18 @@ public final class Member extends ServerProcess<Mode, String> {
     ended(now);
     state = State.DOWN;
     stateSince = now;
-    // The setting is only in the process's memory.
+    // These are only in the process's memory.
     recoverySuspended = false;
+    topics.clear();
+  }
+
+  public void subscribe(String topic) {
+    topics.add(topic);
+  }
+
+  /** What it has subscribed to since its start. */
+  public List<String> topics() {
+    return List.copyOf(topics);
   }
 
   public void suspendRecovery(boolean suspended) {

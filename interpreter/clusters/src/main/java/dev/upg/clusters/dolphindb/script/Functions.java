@@ -72,6 +72,9 @@ public record Functions(DolphindbModel model, Site site, Consumer<Member> start,
       case "license" -> site.license(on);
       case "getBackupStatus" -> new Table("type STRING, dbName STRING, completed INT");
       case "getLoadedPlugins" -> plugins(on);
+      case "getStreamingRaftGroups" -> new Streaming(model, site).groups(on);
+      case "getStreamingStat" -> Streaming.status(on);
+      case "subscribeTable" -> Streaming.subscribe(on, dataNode(arguments), arguments.get(1), arguments.get(2));
       case "getDatanodeRestartInterval" -> controller(on).restartInterval();
       case "rpc" -> rpc(arguments);
       case "pnodeRun" -> pnodeRun(arguments);
