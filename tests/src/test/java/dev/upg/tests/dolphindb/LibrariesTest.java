@@ -52,7 +52,7 @@ final class LibrariesTest {
   @Test
   void aMissingLibraryIsNamed() throws IOException {
     var seen = check("libc.so.6", "libq.so.6").seen();
-    assertTrue(seen.contains("needs libq.so.6"), seen);
+    assertTrue(seen.contains("needs libq.so.6") && seen.contains("[program-fails]"), seen);
   }
 
   @Test

@@ -86,7 +86,9 @@ class DolphindbJobsTest {
     try (var upgrade = new DolphindbUpgrade()) {
       var raft = upgrade.home("host-3").resolve("dolphindb/server/clusterDemo/data/HActl45/raft");
       Files.move(raft, raft.resolveSibling("elsewhere"));
-      assertFails(upgrade.run("upgrade.upg", Map.of()), "HActl45/raft, which must be backed up");
+      var refused = upgrade.run("upgrade.upg", Map.of());
+      assertFails(refused, "HActl45/raft, which must be backed up");
+      assertFails(refused, "[no-metadata]");
       assertEquals(0, upgrade.now().mostDown());
     }
   }

@@ -35,6 +35,7 @@ class DolphindbProtocolTest {
       var run = upgrade.run("restart.upg", Map.of("files", List.of(first + "=" + CONTROLLER_CONFIG)));
 
       assertFails(run, "the `localSite` of HActl45");
+      assertFails(run, "[unsafe-at-restart]");
       assertEquals(List.of(), run.changes());
     }
   }
@@ -119,7 +120,9 @@ class DolphindbProtocolTest {
           zip.putNextEntry(new ZipEntry(entry));
           zip.write("mysql,libPluginMySQL.so,3.00.5\n".getBytes(StandardCharsets.UTF_8));
         }
-        assertFails(upgrade.run("single-node.upg", Map.of()), entry + ", which doesn't replace plugins/mysql/");
+        var refused = upgrade.run("single-node.upg", Map.of());
+        assertFails(refused, entry + ", which doesn't replace plugins/mysql/");
+        assertFails(refused, "[misplaced-plugin]");
       }
 
       var config = server.resolve("dolphindb.cfg");

@@ -140,6 +140,7 @@ class OpenmldbFaultsTest {
   void copiesThatDoNotFitAreRefusedBeforeAnythingIsChanged() throws Exception {
     assertFailed(tight.get(),
         "tablet-2: not enough memory to replicate its single-replica partitions (demo_db.user_single 0)");
+    assertFailed(tight.get(), "[no-memory]");
     assertEquals(List.of(), tight.get().run().changes());
   }
 

@@ -79,13 +79,16 @@ class OpenmldbJobsTest {
     try (var cluster = new OpenmldbUpgrade("shared-home")) {
       cluster.editInventory(" endpoint=\\S+", "");
       cluster.editInventory("(?m)^(apiserver-1|taskmanager-1) ", "nameserver-2 ");
-      assertFails(cluster.run("rollback.upg", Map.of("version", "0.8.4", "archive", "")), "has no backup of 0.8.4");
+      var refused = cluster.run("rollback.upg", Map.of("version", "0.8.4", "archive", ""));
+      assertFails(refused, "has no backup of 0.8.4");
+      assertFails(refused, "[nothing-to-restore]");
       assertFails(cluster.run("rollback.upg", Map.of()), "runs 0.8.5, which is older than 0.9.2");
       assertSucceeds(
           cluster.run("upgrade.upg", Map.of("components", List.of("apiserver", "taskmanager"), "spark", "")));
       assertEquals("0.9.2", cluster.component("taskmanager-1").version());
       assertFails(cluster.run("restart.upg", Map.of()),
-          "nameserver-2: nameserver runs 0.8.5, but would start with 0.9.2");
+          "nameserver-2: nameserver runs 0.8.5, but would start with 0.9.2. "
+              + "Finish its upgrade or rollback first [version-would-change]");
 
       assertSucceeds(cluster.run("rollback.upg", BACK));
       assertSucceeds(cluster.run("restart.upg", Map.of("components", List.of("nameserver", "taskmanager"))));

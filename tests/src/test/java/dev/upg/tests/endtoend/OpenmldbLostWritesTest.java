@@ -36,6 +36,7 @@ class OpenmldbLostWritesTest {
     try (var run = cluster(true)) {
       var failed = run.resume(crashAfter(2, run));
       var kept = assertKept(run, failed);
+      assertTrue(failed.message().contains("[unreplicated-writes]"), failed::message);
       var reason = failed.events().stream().filter(RunEvent.Restoring.class::isInstance).findFirst().orElseThrow();
       assertTrue(reason.toString().contains("may be lost"), reason::toString);
       assertTrue(failed.events().stream().takeWhile(event -> !event.equals(reason))

@@ -47,7 +47,9 @@ class OpenmldbProtocolTest {
       cluster.crash("tablet-2");
       assertFails(cluster.run("restart.upg", tablets, event -> false, "tablet-1"), "[down-outside-limit]");
       Files.writeString(file, flags + "--db_root_path=./other\n");
-      assertFails(cluster.run("restart.upg", tablets), "./other doesn't exist");
+      var refused = cluster.run("restart.upg", tablets);
+      assertFails(refused, "./other doesn't exist");
+      assertFails(refused, "[unsafe-at-restart]");
       Files.writeString(file, flags);
 
       var repair = cluster.run("restart.upg", tablets, event -> false, "tablet-2");
