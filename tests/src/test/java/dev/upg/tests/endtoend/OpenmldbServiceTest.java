@@ -31,7 +31,8 @@ class OpenmldbServiceTest {
       assertFails(upgrade.run("apiserver.upg", Map.of()),
           "apiserver-1: the unit nameserver doesn't run the apiserver");
       systemd.set("apiserver-1", "unit=apiserver");
-      assertFails(upgrade.run("apiserver.upg", Map.of("mon", "yes")), "can't be started under `mon`. Omit `mon` [monitor]");
+      assertFails(upgrade.run("apiserver.upg", Map.of("mon", "yes")),
+          "can't be started under `mon`. Omit `mon` [monitor]");
       assertEquals(List.of(), systemd.calls());
 
       var run = upgrade.run("apiserver.upg", Map.of());

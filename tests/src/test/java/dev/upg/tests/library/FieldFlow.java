@@ -53,9 +53,10 @@ final class FieldFlow {
     return used.contains(parameter);
   }
 
-  /** Whether a function of this name gets the parameter in any form. */
-  boolean passes(String parameter, String function) {
-    return results.keySet().stream().filter(call -> call.function().signature().name().equals(function))
+  /** Whether this step of {@code rolling} gets the parameter in any form. */
+  boolean passes(String parameter, String step) {
+    return results.keySet().stream().filter(call -> call.function().signature().name().equals(step)
+        && call.function().module().name().startsWith("rolling"))
         .flatMap(call -> call.arguments().stream().flatMap(Set::stream))
         .anyMatch(held -> held.parameter().equals(parameter));
   }

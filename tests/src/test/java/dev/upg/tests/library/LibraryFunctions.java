@@ -32,7 +32,7 @@ public final class LibraryFunctions {
   public LibraryFunctions(String database) throws IOException {
     var folder = Path.of(System.getProperty("upg.root"), "stdlib/src/main/resources/upg", database);
     try (var files = Files.list(folder)) {
-      for (var file : files.toList()) {
+      for (var file : files.filter(one -> one.toString().endsWith(".upg")).toList()) {
         texts.put(file.getFileName().toString(), Files.readString(file));
       }
     }

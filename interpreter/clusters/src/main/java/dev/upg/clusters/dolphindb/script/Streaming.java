@@ -28,7 +28,8 @@ record Streaming(DolphindbModel model, Site site) {
 
   /** The manual of 3.00.3 calls the column {@code topics}, and later ones {@code topic}. The version between is a guess. */
   static Map<String, Object> status(Member on) {
-    var workers = new Table("workerId INT, " + (Versions.atLeast(on.version(), "3.00.5") ? "topic" : "topics") + " STRING");
+    var column = Versions.atLeast(on.version(), "3.00.5") ? "topic" : "topics";
+    var workers = new Table("workerId INT, " + column + " STRING");
     on.topics().forEach(topic -> workers.row(null, topic));
     return Map.of("subWorkers", workers);
   }
