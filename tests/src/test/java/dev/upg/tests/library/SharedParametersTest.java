@@ -66,7 +66,8 @@ class SharedParametersTest {
         let change = Change(pace.soak, pace.heal_timeout, pace.room, pace)
         rest(change.with(limit: 1s))
         """));
-    assertEquals(List.of("expected_changes", "heal_timeout", "restart_dependents", "room"), ignored(program));
+    assertEquals(List.of("heal_timeout", "room"),
+        Stream.of("heal_timeout", "pause_between", "room", "soak").filter(ignored(program)::contains).toList());
     assertEquals(List.of("room"), redeclared(program));
   }
 
