@@ -42,10 +42,11 @@ class ArchiveLossTest {
     assertEquals(
         List.of(
             "[host-1: the archive would remove lib/ext/agent.jar, lib/kv-auth-1.0.jar. Add each jar to `carry`, or move it elsewhere]",
-            "[]"),
+            "[]", "[loses-files]"),
         MACHINE.said(home, """
             say "${service.jar_findings([server], release, [], "lib", "^dropped")}"
             say "${service.jar_findings([server], release, ["lib/ext/", "lib/kv-auth-1.0.jar"], "lib", "^dropped")}"
+            say "${service.check_jars([server], release, [], "lib", "^dropped").map(finding -> finding.code)}"
             """));
   }
 

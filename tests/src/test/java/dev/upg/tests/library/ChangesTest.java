@@ -112,6 +112,17 @@ class ChangesTest extends ToyJobs {
     Files.delete(folder.resolve(copy));
     assertEnds(session.run("rollback", "--yes"), 2, "[missing-copy]");
     assertEquals("stop-a start-a", events());
+    assertEnds(session.run("rollback", "--yes", "--accept", "missing-copy=restored by hand"), 0);
+    assertEquals("stop-a start-a stop-a start-a", events());
+  }
+
+  @Test
+  @Thorough
+  void aMissingDirectoryIsCreatedOnlyIfThatIsAccepted() throws IOException {
+    var options = on("a", "files=DIR/next=conf.d/toy.conf");
+    assertEnds(run("restart.upg", options), FAILED, "[bad-target]");
+    assertEnds(run("restart.upg", accepting("bad-target", options)), 0);
+    assertEquals("new", read("a/conf.d/toy.conf"));
   }
 
   @Test

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ContainerTest {
   private static final String PLAYBOOK = """
       playbook "Container"
+      use report
       use service
       inventory { group host { nodes 1..; home: path } }
       let server = service.Service(node: host[0], name: "kv", home: host[0].home, programs: ["kv"], container: "kv")
@@ -88,16 +89,20 @@ class ContainerTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      State=running Main=4194304 Temporary=true | host-1: stopping the container kv would delete it
-      State=running Main=4194304 Manager=kv.service | runs under systemd. Set its unit, kv.service,
-      State=running Main=4194304 Task=kv-0 | belongs to Kubernetes or Swarm
-      State=paused                     | is paused
-      State=running Main=4194304 | Docker doesn't record how it was created
+      State=running Main=4194304 Temporary=true | temporary-container | host-1: stopping the container kv would delete it
+      State=running Main=4194304 Manager=kv.service | unit-not-set | runs under systemd. Set its unit, kv.service,
+      State=running Main=4194304 Task=kv-0 | orchestrated | belongs to Kubernetes or Swarm
+      State=paused | not-running | is paused
+      State=running Main=4194304 | cannot-recreate | Docker doesn't record how it was created
       """)
-  void thePreflightRefuses(String state, String expected) throws IOException {
+  void thePreflightRefuses(String state, String code, String expected) throws IOException {
     node.file("state", state);
-    assertContains(expected,
-        node.run("say service.findings([server], service.Release(version: version(\"2\"), image: \"kv:2\"))[0]"));
+    var said = node.run("""
+        let first = service.check_servers([server], service.Release(version: version("2"), image: "kv:2"))[0]
+        say "${first.code} ${first.acceptable} ${report.texts([first])}"
+        """);
+    assertContains(code + " false", said);
+    assertContains(expected, said);
   }
 
   @ParameterizedTest

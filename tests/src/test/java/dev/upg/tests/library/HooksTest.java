@@ -86,8 +86,18 @@ class HooksTest extends ToyJobs {
   @Thorough
   void aMistypedHookIsFoundBeforeAnyRuns() throws IOException {
     assertEnds(upgrade(INSTALL, on("a", DRAIN, "after_each_local=./lb enable", "after_each=echo 'up")), FAILED,
-        "`after_each_local` runs ./lb, which is missing", "`after_each` is not a valid shell command");
+        "`after_each_local` runs ./lb, which is missing", "`after_each` is not a valid shell command", "[bad-command]");
     assertEquals("", events());
+  }
+
+  @Test
+  @Thorough
+  void onlyTheProgramOfALaterHookMayBeMissing() throws IOException {
+    var install = INSTALL + "; cp /bin/true lb";
+    var program = "DIR/a/lb";
+    assertEnds(upgrade(install, accepting("bad-command", on("a", "before_each=" + program))), FAILED, "can't be accepted");
+    assertEnds(upgrade(install, accepting("bad-command", on("a", "after_each=" + program))), 0);
+    assertEquals("stop-a start-a", events());
   }
 
   @Test

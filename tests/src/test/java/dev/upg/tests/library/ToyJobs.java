@@ -61,4 +61,8 @@ abstract class ToyJobs extends ToyServers {
             Stream.of(parameters).flatMap(one -> Stream.of("--set", one.replace("DIR", folder.toString()))))
         .toArray(String[]::new);
   }
+
+  static String[] accepting(String code, String... options) {
+    return Stream.concat(Stream.of("--accept", code + "=checked"), Stream.of(options)).toArray(String[]::new);
+  }
 }
