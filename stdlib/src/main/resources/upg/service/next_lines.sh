@@ -1,5 +1,5 @@
 # Prints the lines of $file that match $pattern, unless it is one of the arguments, which the run replaces.
-outside=$file
+# $outside starts as $file, and becomes its path on the node if a container has it in a mount.
 if [ -n "$engine" ]; then
   outside=$("$engine" container inspect --format "$mounts" -- "$container" | sort | FILE=$file awk '
     NF == 2 && index(ENVIRON["FILE"] "/", $1 "/") == 1 { found = $2 substr(ENVIRON["FILE"], length($1) + 1) } END { print found }') || exit 1
