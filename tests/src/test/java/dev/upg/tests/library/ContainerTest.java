@@ -89,7 +89,7 @@ class ContainerTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      State=running Main=4194304 Temporary=true | temporary-container | host-1: stopping the container kv would delete it
+      State=running Main=4194304 Temporary=true | temporary-container | stopping the container kv would delete it
       State=running Main=4194304 Manager=kv.service | unit-not-set | runs under systemd. Set its unit, kv.service,
       State=running Main=4194304 Task=kv-0 | orchestrated | belongs to Kubernetes or Swarm
       State=paused | not-running | is paused

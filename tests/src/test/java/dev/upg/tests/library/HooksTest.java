@@ -95,7 +95,8 @@ class HooksTest extends ToyJobs {
   void onlyTheProgramOfALaterHookMayBeMissing() throws IOException {
     var install = INSTALL + "; cp /bin/true lb";
     var program = "DIR/a/lb";
-    assertEnds(upgrade(install, accepting("bad-command", on("a", "before_each=" + program))), FAILED, "can't be accepted");
+    assertEnds(upgrade(install, accepting("bad-command", on("a", "before_each=" + program))), FAILED,
+        "can't be accepted");
     assertEnds(upgrade(install, accepting("bad-command", on("a", "after_each=" + program))), 0);
     assertEquals("stop-a start-a", events());
   }
