@@ -143,7 +143,8 @@ final class PegasusJobsTest extends PegasusAdvice {
     var text = Files.readString(binary).replace("version=2.4.0", "version=2.5.0");
     Files.delete(binary);
     Executable.make(Files.writeString(binary, text));
-    var failed = fails(run("restart.upg"), "replica-2: runs 2.4.0, but would start as 2.5.0");
+    var failed = fails(run("restart.upg"),
+        "replica-2: runs 2.4.0, but would start as 2.5.0.*\\[version-would-change]");
     succeeds(run(quoted(failed, "Finish with"), "--limit", NODE));
     assertUpgraded(NODE);
   }

@@ -57,7 +57,7 @@ class ZookeeperStartTest {
     ScriptFiles.run("sh", "-ec",
         "cd \"$0\"; mkdir -p zk/bin bin; touch zk/bin/zkServer.sh bin/zoo.cfg; tar czf zk.tgz zk", home.toString());
     var said = upgrade("bin/zoo.cfg", "archive: \"" + home + "/zk.tgz\"", "");
-    assertTrue(said.contains("host-1: the archive would replace bin/zoo.cfg"), said);
+    assertTrue(said.contains("host-1: the archive would replace bin/zoo.cfg. Add it to `carry` [file-replaced]"), said);
     assertEquals("3.8.4", StandInServer.starts(home));
   }
 
@@ -120,18 +120,29 @@ class ZookeeperStartTest {
   @Test
   void theParserGetsACopyThatIsRemoved() throws IOException {
     var config = Files.writeString(home.resolve("zoo.cfg"), "electionAlg=1");
-    Files.writeString(Files.createDirectories(home.resolve("jdk/bin")).resolve("java"), """
-        #!/bin/sh
+    var said = tryWithJava("""
         for last; do :; done
         case $last in *.cfg) printf %s "$last" > parsed; echo "rejected $(cat "$last")" ;; esac
         """);
-    StandInServer.install(home, "3.8.4", "-cp lib zookeeper.QuorumPeerMain zoo.cfg");
-    ScriptFiles.run("sh", "-ec", "cd \"$0\"; chmod +x jdk/bin/java; JAVA_HOME=$PWD/jdk sh start", home.toString());
-    var said = machine(0, "zoo.cfg", "string = \"sh start\"").said(home,
-        "zookeeper.try_release(host, service.Rollout(service.Release(version(\"3.8.4\"), kind: \"restart\")))");
-    assertTrue(said.getLast().contains("ZooKeeper rejects zoo.cfg: electionAlg=1"), said::toString);
+    assertTrue(said.contains("ZooKeeper rejects zoo.cfg: electionAlg=1. Correct that [rejected-configuration]"), said);
     assertFalse(Files.exists(Path.of(Files.readString(home.resolve("parsed"))).getParent()));
     assertTrue(Files.exists(config));
+  }
+
+  @Test
+  void jarsThatDoNotRunAreRefused() throws IOException {
+    Files.writeString(home.resolve("zoo.cfg"), "tickTime=2000");
+    var said = tryWithJava("echo UnsupportedClassVersionError >&2; exit 1");
+    assertTrue(said.contains("doesn't run: UnsupportedClassVersionError") && said.contains("[program-fails]"), said);
+  }
+
+  private String tryWithJava(String script) throws IOException {
+    Files.writeString(Files.createDirectories(home.resolve("jdk/bin")).resolve("java"), "#!/bin/sh\n" + script);
+    StandInServer.install(home, "3.8.4", "-cp lib zookeeper.QuorumPeerMain zoo.cfg");
+    ScriptFiles.run("sh", "-ec", "cd \"$0\"; chmod +x jdk/bin/java; JAVA_HOME=$PWD/jdk sh start", home.toString());
+    return machine(0, "zoo.cfg", "string = \"sh start\"").said(home,
+        "zookeeper.try_release(host, service.Rollout(service.Release(version(\"3.8.4\"), kind: \"restart\")))")
+        .getLast();
   }
 
   private String upgrade(String config, String source, String expected) throws IOException {

@@ -40,6 +40,7 @@ public class PegasusTableTest {
       use pegasus
       use pegasus_server as server
       use pegasus_upgrade as upgrade
+      use service
 
       inventory {
         group meta    { nodes 1..; home: path; port: int = 34601; address: string? }
