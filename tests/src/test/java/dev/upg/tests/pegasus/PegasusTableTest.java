@@ -40,11 +40,16 @@ public class PegasusTableTest {
       use pegasus
       use pegasus_server as server
       use pegasus_upgrade as upgrade
+      use report
       use service
 
       inventory {
         group meta    { nodes 1..; home: path; port: int = 34601; address: string? }
-        group replica { nodes 1..; home: path; port: int = 34801; address: string? }
+        group replica { nodes 1..; home: path; port: int = 34801; address: string?; container: string? }
+      }
+
+      fun coded(findings: list<report.Finding>) -> list<string> {
+        return findings.map(one -> "${one.code} ${pegasus.old_texts([one])[0]}")
       }
 
       let cluster = pegasus.cluster(metas: meta, replicas: replica, tools: "/opt/pegasus-tools")
