@@ -1,6 +1,6 @@
 # apt and dpkg below $root, for LocalRepository. dnf.sh has the same functions.
 # shellcheck shell=sh disable=SC2154
-export APT_CONFIG="$root/apt.conf" DPKG_ADMINDIR="$root/dpkg"
+export APT_CONFIG="$root/apt.conf" DPKG_ADMINDIR="$root/dpkg" SCRIPT_PID=$$
 
 create() {
   mkdir -p bin repository state/lists/partial cache/archives/partial dpkg/info dpkg/updates etc/apt.conf.d etc/preferences.d etc/sources.list.d log
@@ -14,7 +14,7 @@ create() {
 }
 
 # publish NAME VERSION [DEPENDENCY]: a program, a configuration file, and a script that restarts services. Its source is NAME up to a dash.
-# It also gets the files in the directory `payload`, if there is one.
+# It also gets the files in the directory `payload`, if there is one. $tags has further fields. Its script ends with the file `hook`, if that exists.
 publish() {
   rm -rf build
   mkdir -p build/DEBIAN "build$root/home"
@@ -23,10 +23,11 @@ publish() {
   echo "default of $2" > "build$root/home/$1.conf"
   echo "$root/home/$1.conf" > build/DEBIAN/conffiles
   printf '%s\n' "Package: $1" "Source: $(echo "$1" | cut -d - -f 1)" "Version: $2" 'Architecture: all' 'Maintainer: upg' 'Description: test' \
-    ${3:+"Depends: $3"} > build/DEBIAN/control
+    ${3:+"Depends: $3"} ${tags:+"$tags"} > build/DEBIAN/control
   # shellcheck disable=SC2016 # the package's script expands it
   printf '#!/bin/sh\ninvoke-rc.d kv restart\n[ "$SYSTEMD_OFFLINE" = 1 ] || echo restarted >> "%s/restarts"\n' "$root" > build/DEBIAN/postinst
   echo "[ \"\$DISABLE_INSTALL_DEMO_CONFIG\" = true ] || echo 'demo configuration' >> '$root/restarts'" >> build/DEBIAN/postinst
+  echo "[ ! -f '$root/hook' ] || . '$root/hook'" >> build/DEBIAN/postinst
   chmod +x build/DEBIAN/postinst
   dpkg-deb -Znone --build build "repository/$1_$(echo "$2" | tr : _).deb"
   for file in repository/*.deb; do
@@ -37,4 +38,5 @@ publish() {
 
 add() { apt-get update && apt-get install --yes "$@" && rm -f restarts; }
 hold() { apt-mark hold "$1"; }
+holds() { apt-mark showhold; }
 installed() { dpkg-query --show --showformat '${Package}=${Version} '; }

@@ -42,4 +42,5 @@ elsewhere() {
 add() { dnf --refresh --assumeyes install "$@" && rm -f restarts; }
 lock() { echo "$1.*" >> locks; }
 hold() { if grep -q '^exclude=' dnf.conf; then sed -i "s/^exclude=.*/& $1/" dnf.conf; else echo "exclude=$1" >> dnf.conf; fi; }
+holds() { sed -n 's/^exclude=//p' dnf.conf | tr ' ' '\n'; cat locks; }
 installed() { rpm --query --all --queryformat '%{NAME}=%{EVR}\n' | sort -t = -k 1,1 | tr '\n' ' '; }

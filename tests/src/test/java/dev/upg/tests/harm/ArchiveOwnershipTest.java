@@ -81,6 +81,22 @@ class ArchiveOwnershipTest {
         "say \"${package.check_replace(node, archive, node.home).map(finding -> finding.acceptable)}\""));
   }
 
+  /** Root can read any directory, so the shell that {@code find} starts for that check is a stand-in. */
+  @Test
+  void aClosedDirectoryIsRefused() throws Exception {
+    LibraryScript.program(kv.home().resolveSibling("tools/sh"), "echo closed ./lib");
+    kv.setPrelude("PATH='" + kv.home().resolveSibling("tools") + "':$PATH");
+    assertHas(kv.run("report.require_none(package.check_replace(node, archive, node.home))"),
+        "can't check what is in HOME/lib", "[not-readable]");
+  }
+
+  @Test
+  void aDamagedArchiveIsRefused() throws Exception {
+    kv.shell("truncate -s -9 ../new.tar.gz");
+    assertEquals("[damaged-archive false]",
+        kv.run("say \"${package.check_archive(archive).map(one -> \"${one.code} ${one.acceptable}\")}\""));
+  }
+
   @Test
   void aFileThatAProcessWritesIsDataWhateverItsNameAndEvenIfTheArchiveHasIt() throws Exception {
     kv.pack("program bin/kv; file lib/journal");
@@ -207,7 +223,8 @@ class ArchiveOwnershipTest {
         try { package.replace(node, archive, node.home, carry: ["lib"]) } rescue refusal { say refusal }
         package.replace(node, "etcd.tar.gz", "/usr/local/bin", keep: 0)
         """, "ls /usr/local/bin | xargs; cat /usr/local/bin/.packages/old-1/disk/table");
-    assertHas(output, "[system-directory]", "the mount point HOME/lib/disk", "\netcd etcdctl kv\nprecious");
+    assertHas(output, "[system-directory]", "the mount point HOME/lib/disk", "[mount-point]",
+        "\netcd etcdctl kv\nprecious");
   }
 
   @Test

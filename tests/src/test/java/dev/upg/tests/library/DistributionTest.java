@@ -10,7 +10,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,8 +34,7 @@ final class DistributionTest {
       """;
   private static final String START = "server.start(); wait until server.alive() timeout 1m";
   private static final String UPGRADE = """
-      let findings = service.release_findings([server], release, room: 1MiB)
-      require findings.is_empty() else findings.join("; ")
+      report.require_none(service.check_release([server], release, room: 1MiB))
       if server.is_due(release, reported) {
         server.stage(release)
         server.stop()
@@ -46,6 +47,8 @@ final class DistributionTest {
   private static final String OLD = "5:1.2.3-1~deb12u7";
   /** Sorts before {@link #OLD} as a string. */
   private static final String NEW = "5:1.2.3-1~deb12u10";
+
+  private final Map<String, Object> parameters = new HashMap<>();
 
   @TempDir
   private Path root;
@@ -90,7 +93,9 @@ final class DistributionTest {
               let release = service.release([server], wanted, packages: ["kv"])
               say "${release.version} ${release.packages[0].packages[0].to}"
             }"""));
-    assertFails("host-1: finds no kv 1.2.3-1~deb12u1, only 5:1.2.30-1PGDG.rhel9, " + NEW + ", " + OLD,
+    assertFails("host-1: finds no kv 1.2.3-1~deb12u1, only 5:1.2.30-1PGDG.rhel9, " + NEW + ", " + OLD
+        + ". Choose one of those, or add a repository that has it. "
+        + "If that version is in a package of another name, use `install_command` [no-such-version]",
         upgrade(repository, "1.2.3-1~deb12u1"));
     assertFails("no node has the package kw installed",
         run(repository, "let release = service.release([server], \"newest\", packages: [\"kv\", \"kw\"])"));
@@ -127,7 +132,7 @@ final class DistributionTest {
     repository.run("publish kv " + NEW + " missing-library");
     assertFails("missing-library", upgrade(repository, "newest"));
     repository.run("publish kv 5:1.2.3-2; hold kv");
-    assertFails("host-1: kv is held at " + OLD + ". Lift the hold to install 5:1.2.3-2",
+    assertFails("host-1: kv is held at " + OLD + ". Accept this finding to install 5:1.2.3-2",
         upgrade(repository, "newest"));
     repository.run("mv repository gone");
     assertFails("host-1: can't refresh the package lists", upgrade(repository, "newest"));
@@ -175,9 +180,101 @@ final class DistributionTest {
         say "${all.updates.map(one -> one.name) + all.problems} ${all.warnings} ${all.packages[0].to}"
         """));
     repository.run("publish kv 5:1.2.3-2; lock kv-" + OLD);
-    assertFails("host-1: kv is held at " + OLD + ". Lift the hold to install 5:1.2.3-2", upgrade(repository, "newest"));
+    assertFails("host-1: kv is held at " + OLD, upgrade(repository, "newest"));
     repository.run("publish kv 5:1.2.2-1");
-    assertFails("Lift the version lock", upgrade(repository, "1.2.2"));
+    assertFails("a version lock or an `exclude` keeps dnf from installing kv. Accept", upgrade(repository, "1.2.2"));
+    accept("held-package");
+    var locks = repository.run("holds");
+    upgrade(repository, "newest");
+    assertEquals("kv=5:1.2.3-2 kv-tools=" + OLD + " ssl=3-1 tz=1-1", repository.run("installed"));
+    assertEquals(locks, repository.run("holds"));
+  }
+
+  @Thorough
+  @ParameterizedTest
+  @ValueSource(strings = {"apt", "dnf"})
+  void anAcceptedHoldIsOverriddenAndKept(String manager) throws Exception {
+    var repository = running(manager);
+    repository.run("publish kv " + NEW + "; publish kv-tools " + NEW + "; hold kv; hold kv-tools");
+    var select = "let selection = distribution.select(host[0], [\"kv\"], \"newest\")\n";
+    assertFails("FAILED", run(repository,
+        select + "try { distribution.download(selection) } rescue _ { say \"FAILED\" }"));
+    accept("held-package");
+    assertEquals(List.of("/var/lib/upg-trial.host-1/root"), run(repository, select + """
+        distribution.download(selection)
+        distribution.unpack(selection)
+        say distribution.unpacked(selection) ?? "nothing"
+        distribution.discard(selection)
+        """));
+    assertEquals("kv\nkv-tools", repository.run("holds"));
+    for (var version : List.of(NEW, OLD)) {
+      var said = upgrade(repository, version);
+      assertEquals("kv=" + version + " kv-tools=" + version, repository.run("installed"), said::toString);
+      assertEquals("kv\nkv-tools", repository.run("holds"));
+    }
+  }
+
+  @Thorough
+  @ParameterizedTest
+  @ValueSource(strings = {"apt", "dnf"})
+  void aHeldPackageThatIsNotSelectedStays(String manager) throws Exception {
+    var repository = running(manager);
+    var dependency = manager.equals("apt") ? "'ssl (>= 4)'" : "'ssl >= 4'";
+    repository.run("publish ssl 3-1; add ssl; publish ssl 4-1; publish kv " + NEW + " " + dependency
+        + "; hold kv; hold ssl");
+    accept("held-package");
+    assertFails("add a held package that must change too to `packages`", upgrade(repository, "newest"));
+    assertEquals(1, starts().size());
+  }
+
+  /** The first installation fails. The shell of the second is killed, so that only upg can set the hold again. */
+  @Thorough
+  @Test
+  void aHoldOutlastsAFailedInstallation() throws Exception {
+    var repository = running("apt");
+    repository.run("publish kv " + NEW + "; hold kv; echo 'exit 1' > hook");
+    accept("held-package");
+    var install = "distribution.install(distribution.select(host[0], [\"kv\"], \"%s\"))";
+    assertFails("A command failed", run(repository, install.formatted(NEW)));
+    assertEquals("kv", repository.run("holds"));
+    repository.run("rm hook; dpkg --configure kv; echo 'kill -KILL $SCRIPT_PID' > hook");
+    assertFails("A command", run(repository, install.formatted(OLD)));
+    assertEquals("kv", repository.run("holds"));
+  }
+
+  @Thorough
+  @Test
+  void aPinIsOverriddenAndBecomesNoHold() throws Exception {
+    var repository = running("apt");
+    repository.run("publish kv " + NEW + "; printf 'Package: kv\\nPin: version " + NEW
+        + "\\nPin-Priority: -1\\n' > etc/preferences");
+    assertFails("[held-package]", upgrade(repository, NEW));
+    accept("held-package");
+    upgrade(repository, NEW);
+    assertEquals("kv=" + NEW + " kv-tools=" + OLD, repository.run("installed; holds"));
+  }
+
+  @Thorough
+  @Test
+  void aptRemovesNoPackageThatTheNewVersionReplaces() throws Exception {
+    var repository = running("apt");
+    repository.run("tags=$(printf 'Breaks: kv-tools\\nReplaces: kv-tools'); publish kv " + NEW);
+    accept("cannot-install");
+    assertFails("it would remove kv-tools. If the new version replaces that, use `install_command`",
+        upgrade(repository, "newest"));
+    assertEquals(1, starts().size());
+  }
+
+  @Thorough
+  @Test
+  void acceptedStaleListsAreStillChecked() throws Exception {
+    var repository = running("apt");
+    repository.run("publish kv " + NEW + " dep; echo \"deb copy:$root/gone ./\" >> etc/sources.list");
+    accept("stale-package-lists");
+    assertFails("[cannot-install]", upgrade(repository, "newest"));
+    repository.run("publish dep 1-1");
+    upgrade(repository, "newest");
+    assertEquals("dep=1-1 kv=" + NEW + " kv-tools=" + OLD, repository.run("installed"));
   }
 
   @Thorough
@@ -248,6 +345,10 @@ final class DistributionTest {
     return repository;
   }
 
+  private void accept(String code) {
+    parameters.put("accept." + code, "planned");
+  }
+
   private List<String> starts() throws IOException {
     return Files.exists(root.resolve("pids")) ? Files.readAllLines(root.resolve("pids")) : List.of();
   }
@@ -264,6 +365,6 @@ final class DistributionTest {
   private List<String> run(LocalRepository repository, String statements) throws IOException {
     var inventory = Files.writeString(root.resolve("hosts.ini"),
         "[host]\nhost-1 ansible_connection=local home='" + root.resolve("home") + "'\n");
-    return repository.play(inventory, PLAYBOOK, statements);
+    return repository.play(inventory, PLAYBOOK, statements, parameters);
   }
 }

@@ -45,11 +45,16 @@ public record LocalRepository(String manager, Path root) {
 
   /** Runs statements at the {@code %s} of a playbook with this package manager. Returns what they say, or else how they fail. */
   public List<String> play(Path inventory, String playbook, String statements) throws IOException {
+    return play(inventory, playbook, statements, Map.of());
+  }
+
+  List<String> play(Path inventory, String playbook, String statements, Map<String, Object> parameters)
+      throws IOException {
     var program = new LibraryCase(inventory, playbook).compile(statements).program().orElseThrow();
     try (var connector = VisibleProcesses.below(root, new PreludeConnector(
         new PreludeConnector(new MachineConnector(SshOptions.ofUser()), prelude(), ""),
         "systemctl() { :; }; cat() { :; }\n", "# list the services"))) {
-      var outcome = LibraryCase.run(LibraryCase.bind(program, inventory, Map.of()), Natives.all(), connector,
+      var outcome = LibraryCase.run(LibraryCase.bind(program, inventory, parameters), Natives.all(), connector,
           Clock.leaping());
       return outcome.failed().isEmpty() ? outcome.said() : outcome.failed();
     }
