@@ -1,6 +1,9 @@
 # apt and dpkg below $root, for LocalRepository. dnf.sh has the same functions.
 # shellcheck shell=sh disable=SC2154
-export APT_CONFIG="$root/apt.conf" DPKG_ADMINDIR="$root/dpkg" SCRIPT_PID=$$
+export APT_CONFIG="$root/apt.conf" DPKG_ADMINDIR="$root/dpkg"
+# For a hook that kills the script. That may run in a subshell.
+# shellcheck disable=SC2016,SC2155
+export SCRIPT_PID="$(exec sh -c 'echo $PPID')"
 
 create() {
   mkdir -p bin repository state/lists/partial cache/archives/partial dpkg/info dpkg/updates etc/apt.conf.d etc/preferences.d etc/sources.list.d log

@@ -197,15 +197,15 @@ final class DistributionTest {
     var repository = running(manager);
     repository.run("publish kv " + NEW + "; publish kv-tools " + NEW + "; hold kv; hold kv-tools");
     var select = "let selection = distribution.select(host[0], [\"kv\"], \"newest\")\n";
-    assertFails("FAILED", run(repository,
-        select + "try { distribution.download(selection) } rescue _ { say \"FAILED\" }"));
+    assertFails("A command failed", run(repository, select + "distribution.download(selection)"));
     accept("held-package");
-    assertEquals(List.of("/var/lib/upg-trial.host-1/root"), run(repository, select + """
+    assertEquals("/var/lib/upg-trial.host-1/root", run(repository, select + """
+        report.require_none(selection.findings)
         distribution.download(selection)
         distribution.unpack(selection)
         say distribution.unpacked(selection) ?? "nothing"
         distribution.discard(selection)
-        """));
+        """).getLast());
     assertEquals("kv\nkv-tools", repository.run("holds"));
     for (var version : List.of(NEW, OLD)) {
       var said = upgrade(repository, version);
@@ -234,11 +234,16 @@ final class DistributionTest {
     var repository = running("apt");
     repository.run("publish kv " + NEW + "; hold kv; echo 'exit 1' > hook");
     accept("held-package");
-    var install = "distribution.install(distribution.select(host[0], [\"kv\"], \"%s\"))";
-    assertFails("A command failed", run(repository, install.formatted(NEW)));
+    var install = """
+        let selection = distribution.select(host[0], ["kv"], "%s")
+        distribution.download(selection)
+        distribution.install(selection)
+        """;
+    assertFails("dpkg returned an error", run(repository, install.formatted(NEW)));
     assertEquals("kv", repository.run("holds"));
     repository.run("rm hook; dpkg --configure kv; echo 'kill -KILL $SCRIPT_PID' > hook");
-    assertFails("A command", run(repository, install.formatted(OLD)));
+    assertFails("killed", run(repository, install.formatted(OLD)));
+    assertEquals("kv=" + OLD + " kv-tools=" + OLD, repository.run("installed"));
     assertEquals("kv", repository.run("holds"));
   }
 
