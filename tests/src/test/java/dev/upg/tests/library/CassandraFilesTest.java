@@ -35,6 +35,7 @@ class CassandraFilesTest {
       let release = service.Release(version: version("5.0.2"), archive: "${node.home}/new.tgz")
       %s
       """);
+  private static final String UPGRADE = "cassandra.preflight(ring, service.Rollout(release, room: 1B)); say \"[]\"";
   private static final Path STRATEGIES = Programs.RESOURCES.resolve("stdlib/cassandra/strategies-4.1.7.txt");
 
   @TempDir
@@ -75,24 +76,26 @@ class CassandraFilesTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      touch conf/logback.xml conf/jvm8-server.options lib/guava-27.jar lib/json-simple-1.1.jar | []
-      printf 'dc=dc1\\nrack=rack1\\n' > conf/cassandra-rackdc.properties                       | []
-      printf 'dc=dc1\\nrack=b\\n' > conf/cassandra-rackdc.properties                           | would lose conf/cassandra-rackdc.properties. Copy
-      touch conf/.keystore conf/kept conf-5.0.2/kept                                           | would lose conf/.keystore. Copy
-      touch lib/cassandra-ldap-4.1.jar                                                         | would remove lib/cassandra-ldap-4.1.jar. Add
-      echo "# export JAVA_HOME=$PWD/jdk1.8" >> start                                           | []
-      echo "export JAVA_HOME='$PWD/jdk1.8'" >> start                                           | jdk1.8/bin/java`, which is Java 8
-      echo "JAVA_HOME=$PWD/removed true" >> start                                              | removed/bin/java`, which doesn't run
-      echo '[ -z cassandra.in.sh ]; exit 0' >> nodetool; echo "JAVA_HOME=$PWD/jdk17" >> start  | but nodetool uses
+      touch conf/logback.xml conf/jvm8-server.options lib/guava-27.jar lib/json-simple-1.1.jar |             | []
+      printf 'dc=dc1\\nrack=rack1\\n' > conf/cassandra-rackdc.properties                       |             | []
+      printf 'dc=dc1\\nrack=b\\n' > conf/cassandra-rackdc.properties                           | loses-files | would lose conf/cassandra-rackdc.properties. Copy
+      touch conf/.keystore conf/kept conf-5.0.2/kept                                           | loses-files | would lose conf/.keystore. Copy
+      touch lib/cassandra-ldap-4.1.jar                                                         | loses-files | would remove lib/cassandra-ldap-4.1.jar. Add
+      echo "# export JAVA_HOME=$PWD/jdk1.8" >> start                                           |             | []
+      echo "export JAVA_HOME='$PWD/jdk1.8'" >> start                                           | wrong-java  | jdk1.8/bin/java`, which is Java 8
+      echo "JAVA_HOME=$PWD/removed true" >> start                                              | wrong-java  | removed/bin/java`, which doesn't run
+      echo '[ -z cassandra.in.sh ]; exit 0' >> nodetool; echo "JAVA_HOME=$PWD/jdk17" >> start  | wrong-java  | but nodetool uses
       """)
-  void thePreflightFindsWhatAnUpgradeWouldBreak(String change, String expected) throws IOException {
+  void thePreflightFindsWhatAnUpgradeWouldBreak(String change, String code, String expected)
+      throws IOException {
     shell(change);
     var login = "export JAVA_HOME=" + home.resolve(change.contains("nodetool") ? "jdk1.8" : "jdk17") + "\n";
-    var said = MACHINE.said(home, login, """
-        cassandra.process(node).start()
-        say "${cassandra.upgrade_findings(ring, release, 1B, [])}"
-        """).getLast();
-    assertTrue(said.contains(expected), said);
+    assertFinds(code, expected, MACHINE.said(home, login, "cassandra.process(node).start()\n" + UPGRADE).getLast());
+  }
+
+  /** Without a code, the preflight must pass. */
+  private static void assertFinds(String code, String text, String said) {
+    assertTrue(said.contains(text) && said.contains(code == null ? "[]" : "[" + code + "]"), said);
   }
 
   @ParameterizedTest
@@ -118,45 +121,53 @@ class CassandraFilesTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-      num_tokens: 16  # as before                  | true                                               | []
-      num_tokens: 256                              | true                                               | num_tokens 16, and doesn't start with 256
-      cluster_name: 'Test #2'                      | true                                               | doesn't start with Test #2 from
-      endpoint_snitch: GossipingPropertyFileSnitch | echo rack = b > conf/cassandra-rackdc.properties   | rack rack1, and doesn't start with b
-      endpoint_snitch: SimpleSnitch                | echo rack = b > conf/cassandra-rackdc.properties   | []
-      incremental_backups: True                    | echo running > backup                              | []
-      max_hint_window_in_ms: 10800000              | echo running > backup                              | change incremental_backups from true to false. Put
-      hinted_handoff_enabled: false                | true                                               | change hinted_handoff_enabled from true to false
+      num_tokens: 16  # as before                  | true                                               |                  | []
+      num_tokens: 256                              | true                                               | changed-identity | num_tokens 16, and doesn't start with 256
+      cluster_name: 'Test #2'                      | true                                               | changed-identity | doesn't start with Test #2 from
+      endpoint_snitch: GossipingPropertyFileSnitch | echo rack = b > conf/cassandra-rackdc.properties   | changed-identity | rack rack1, and doesn't start with b
+      endpoint_snitch: SimpleSnitch                | echo rack = b > conf/cassandra-rackdc.properties   |                  | []
+      incremental_backups: True                    | echo running > backup                              |                  | []
+      max_hint_window_in_ms: 10800000              | echo running > backup                              | unsaved-setting  | change incremental_backups from true to false. Put
+      hinted_handoff_enabled: false                | true                                               | unsaved-setting  | change hinted_handoff_enabled from true to false
       """)
-  void theRunningNodeIsComparedWithItsFiles(String setting, String change, String expected) throws IOException {
+  void theRunningNodeIsComparedWithItsFiles(String setting, String change, String code, String expected)
+      throws IOException {
     Files.writeString(home.resolve("conf/cassandra.yaml"), "partitioner: Murmur3Partitioner\n" + setting + "\n");
     shell("sh start; " + change);
-    var said = MACHINE.said(home, "say \"${cassandra.findings(ring)}\"").getLast();
-    assertTrue(said.contains(expected), said);
+    assertFinds(code, expected, MACHINE.said(home, """
+        cassandra.preflight(ring, service.Rollout(service.Release(version("4.1.7"), kind: "restart"), room: 1B))
+        say "[]"
+        """).getLast());
   }
 
   /** A slash in the YAML stands for a line break. */
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-      storage_compatibility_mode: CASSANDRA_4                                     | []
-      storage_compatibility_mode: "NONE"  # latest                                | assumes that all nodes run 5.0
-      storage_compatibility_mode: UPGRADING                                       | writes files that 4.x can't read
-      commitlog_sync_batch_window_in_ms: 2                                        | has removed commitlog_sync_batch
-      client_encryption_options:/  enabled: true/  # keystore_password: x         | has no keystore_password
-      client_encryption_options:/  enabled: true/  keystore_password: x           | []
-      client_encryption_options:/  enabled: false/other:/  enabled: true          | []
-      server_encryption_options:/  internode_encryption: dc/b:/  keystore_password: x | has no keystore_password
+      storage_compatibility_mode: CASSANDRA_4                                     |                       | []
+      storage_compatibility_mode: "NONE"  # latest                                | storage-compatibility | assumes that all nodes run 5.0
+      storage_compatibility_mode: UPGRADING                                       |                       | writes files that 4.x can't read
+      commitlog_sync_batch_window_in_ms: 2                                        | removed-option        | has removed commitlog_sync_batch
+      client_encryption_options:/  enabled: true/  # keystore_password: x         | no-keystore-password  | has no keystore_password
+      client_encryption_options:/  enabled: true/  keystore_password: x           |                       | []
+      client_encryption_options:/  enabled: false/other:/  enabled: true          |                       | []
+      server_encryption_options:/  internode_encryption: dc/b:/  keystore_password: x | no-keystore-password  | has no keystore_password
       """)
-  void version5NeedsItsOwnSettings(String yaml, String expected) throws IOException {
+  void version5NeedsItsOwnSettings(String yaml, String code, String expected)
+      throws IOException {
     Files.writeString(home.resolve("conf-5.0.2/cassandra.yaml"), yaml.replace('/', '\n') + "\n");
-    var said = upgradeFindings();
-    assertTrue(said.contains(expected), said);
+    assertFinds(code, expected, upgradeFindings());
   }
 
   @Test
   void version5LacksDateTieredCompaction() throws IOException {
     Files.writeString(home.resolve("strategies"), Files.readString(STRATEGIES));
-    var said = upgradeFindings();
-    assertTrue(said.contains("the strategy of practice.ledger. Change"), said);
+    assertFinds("removed-strategy", "the strategy of practice.ledger. Change", upgradeFindings());
+  }
+
+  @Test
+  void aNewSeriesNeedsItsOwnConfiguration() throws IOException {
+    shell("rm -r conf-5.0.2");
+    assertFinds("missing-file", "conf-5.0.2/cassandra.yaml", upgradeFindings());
   }
 
   @ParameterizedTest
@@ -170,8 +181,7 @@ class CassandraFilesTest {
 
   private String upgradeFindings() throws IOException {
     shell("sh start");
-    return String.join("\n", MACHINE.said(home, "export JAVA_HOME=" + home.resolve("jdk17") + "\n",
-        "say \"${cassandra.upgrade_findings(ring, release, 1B, [])}\""));
+    return String.join("\n", MACHINE.said(home, "export JAVA_HOME=" + home.resolve("jdk17") + "\n", UPGRADE));
   }
 
   @Test
@@ -198,9 +208,9 @@ class CassandraFilesTest {
     shell("sh start");
     var said = MACHINE.said(home, "export JAVA_HOME=" + home.resolve("jdk17") + "\n", """
         let both = release.with(files: ["${node.home}/start=conf/logback.xml"])
-        say "${cassandra.upgrade_findings(ring, both, 1B, [])}"
+        cassandra.preflight(ring, service.Rollout(both, room: 1B))
         """);
-    assertTrue(said.getLast().contains("gets its configuration from conf-5.0.2, and `files` has"), said::toString);
+    assertFinds("bad-target", "gets its configuration from conf-5.0.2, and `files` has", said.getLast());
   }
 
   @Test

@@ -187,7 +187,8 @@ class KafkaChangesTest {
     var carry = "[\"libs/kept-1.0.jar\", \"bin/kafka-configs.sh\", \"bin/kafka-log-dirs.sh\", \"bin/kafka-metadata-quorum.sh\"]";
     assertContains(
         "n4: the archive would remove bin/start.sh, config/server.properties, libs/agent/jmx.yml, "
-            + "libs/kafka-oauth-0.15.0.jar. Add",
+            + "libs/kafka-oauth-0.15.0.jar. Add to `carry` what you need, and accept this finding for the rest "
+            + "[loses-files]",
         kafka.run("cluster.upgrade(n4, " + release("4.1.0") + ", " + carry + ")"));
   }
 
@@ -218,8 +219,9 @@ class KafkaChangesTest {
       """)
   void theDefaultStartDoesNotLoseOptions(String environment, String options, String refusal) throws IOException {
     try (var port = start(environment, options)) {
-      var found = kafka.findings("cluster.findings()").replaceAll(", which.*", "");
-      assertEquals(refusal == null ? "" : "n1: Kafka was started " + refusal, found, port::toString);
+      var found = kafka.run(preflight("edits: false")).replaceAll("(?s).*changed: (\\S+).*?: (Kafka.*?), which.*", "$1: $2");
+      assertEquals(refusal == null ? "passed" : "loses-environment: Kafka was started " + refusal, found,
+          port::toString);
     }
   }
 
@@ -232,7 +234,9 @@ class KafkaChangesTest {
       """)
   void aDowngradeIsPossibleUntilAFeatureIsFinalized(String pattern, String replacement, String refusal)
       throws IOException {
-    kafka.prints("features", recorded("features-4.1.0").replaceAll(pattern, replacement));
+    kafka.file("features", recorded("features-4.1.0").replaceAll(pattern, replacement));
+    kafka.file("mapping", recorded("version-mapping-3.9-on-4.1.0"));
+    kafka.tool("features", "case $* in *describe) cat features ;; *'--release-version 3.9') cat mapping ;; esac");
     var rollback = release("3.9.1").replace(".tar\")", ".tar\", kind: \"rollback\")");
     try (var port = start("", "")) {
       assertEquals(refusal == null ? "" : "can't downgrade from 4.1.0 to 3.9.1: " + refusal,
@@ -314,11 +318,11 @@ class KafkaChangesTest {
   @Thorough
   @ParameterizedTest(name = "{0} {1}")
   @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-      error=ConfigException: Invalid value 1            |                      | a=b    | rejects its configuration: Invalid value 1
+      error=ConfigException: Invalid value 1            |                      | a=b    | rejects its configuration: Invalid value 1. Correct that [rejected-configuration]
       error=ConfigException: Invalid value 1            |                      | error= | passed
       error=ConfigException: Invalid value 1            | --override error=    | a=b    | passed
       error=Found problem:  /data is not formatted.     |                      | a=b    | can't use its log directories: /data is not
-      error=Unrecognized VM option UseConcMarkSweepGC   |                      | a=b    | doesn't run: Unrecognized VM option
+      error=Unrecognized VM option UseConcMarkSweepGC   |                      | a=b    | doesn't run: Unrecognized VM option UseConcMarkSweepGC. Check its jars, its Java and the options for that [program-fails]
       node.id=5                                         |                      | a=b    | node.id=5, but its data is that of node.id=4
       listeners=SSL://:1;ssl.keystore.location=/gone    |                      | a=b    | needs /gone, which is missing
       listeners=PLAINTEXT://:1;ssl.keystore.location=/a |                      | a=b    | passed
@@ -413,6 +417,17 @@ class KafkaChangesTest {
       kafka.file(".packages/old-1/libs/kafka_2.13-3.9.1.jar", "");
       assertEquals("passed", kafka.run(rollback));
       assertContains("nothing was finalized: upgrade n1, n2", kafka.run("cluster.finalize(n1, version(\"4.2.0\"))"));
+    }
+  }
+
+  @Thorough
+  @Test
+  void theArchivesNameMustHaveTheVersion() throws IOException {
+    var release = release("4.1.1").replace("kafka.tar", "kafka_2.13-4.1.2.tgz");
+    ScriptFiles.run("tar", "-czf", home + "/kafka_2.13-4.1.2.tgz", "-C", home.toString(), "new");
+    try (var port = start("", "")) {
+      assertContains("`archive` is Kafka 4.1.2, but `version` is 4.1.1. Correct one of them [wrong-archive]",
+          kafka.run("cluster.preflight(service.Rollout(" + release + ", room: 1B))") + " at " + port);
     }
   }
 
