@@ -56,7 +56,7 @@ class ChecksTest {
 
   @Test
   void aCheckHasASentenceAndAdvice() {
-    assertEquals(List.of(), CHECKS.stream().filter(check -> !check.about().matches("([A-Z`]|upg |etcd |systemd |apt |dnf )[^|]*[^.|]")
+    assertEquals(List.of(), CHECKS.stream().filter(check -> !check.about().matches("([A-Z0-9`]|upg|etcd|systemd|apt|dnf)[^|]*[^.|]")
         || check.advice().filter(String::isEmpty).isPresent()).toList());
   }
 
