@@ -219,9 +219,10 @@ class KafkaChangesTest {
       """)
   void theDefaultStartDoesNotLoseOptions(String environment, String options, String refusal) throws IOException {
     try (var port = start(environment, options)) {
-      var found = kafka.run(preflight("edits: false")).replaceAll("(?s).*changed: (\\S+).*?: (Kafka.*?), which.*", "$1: $2");
-      assertEquals(refusal == null ? "passed" : "loses-environment: Kafka was started " + refusal, found,
-          port::toString);
+      var found = kafka.run(preflight("edits: false"));
+      assertTrue(found.matches(
+          refusal == null ? "passed" : "(?s).*Kafka was started " + refusal + ", which [^\n]*\\[loses-environment].*"),
+          found + " at " + port);
     }
   }
 
