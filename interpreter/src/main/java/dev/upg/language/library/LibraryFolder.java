@@ -140,7 +140,8 @@ public final class LibraryFolder implements ModuleSource {
     var shown = knownAs.resolveSibling(known.getParent().relativize(file)).normalize();
     var unsaved = Optional.ofNullable(texts.apply(shown.toString()))
         .map(text -> new SourceFile(shown.toString(), text));
-    return parse(unsaved.or(() -> SourceReader.read(file, shown, diagnostics)).map(text -> withScripts(text, file)), diagnostics);
+    return parse(unsaved.or(() -> SourceReader.read(file, shown, diagnostics)).map(text -> withScripts(text, file)),
+        diagnostics);
   }
 
   private static Read parse(Optional<SourceFile> text, Diagnostics diagnostics) {

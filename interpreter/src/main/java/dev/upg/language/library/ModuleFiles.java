@@ -16,7 +16,8 @@ final class ModuleFiles {
   /** @param list what the build writes: a line {@code ./PATH:module NAME} for each file */
   static Map<String, List<String>> listed(String list) {
     var headers = new TreeMap<String, String>();
-    list.lines().map(line -> line.split(":", 2)).forEach(line -> headers.put(line[0].substring("./".length()), line[1]));
+    list.lines().map(line -> line.split(":", 2))
+        .forEach(line -> headers.put(line[0].substring("./".length()), line[1]));
     return of(headers);
   }
 

@@ -121,7 +121,8 @@ final class ExpressionBuilder extends Family {
       case MemberSuffixContext context ->
         new Expression.Member(whole, target, name(context.name), context.OPTIONAL_DOT() != null);
       case CallSuffixContext context ->
-        ScriptFiles.resolve(new Expression.Call(whole, target, context.argument().stream().map(this::argument).toList()));
+        ScriptFiles
+            .resolve(new Expression.Call(whole, target, context.argument().stream().map(this::argument).toList()));
       case IndexSuffixContext context -> new Expression.Index(whole, target, build(context.index));
       default -> throw unknown(suffix);
     };

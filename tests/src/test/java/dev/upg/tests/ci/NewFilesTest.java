@@ -23,7 +23,8 @@ final class NewFilesTest {
     assumeTrue(project.run("sh", "-c", "command -v shellcheck").code() == 0, "shellcheck isn't installed");
     var files = project.run(".ci/new-files");
     assertEquals(0, files.code(), files.output());
-    var scripts = files.output().lines().filter(file -> !file.endsWith(".java")).collect(Collectors.partitioningBy(file -> file.startsWith("stdlib/")));
+    var scripts = files.output().lines().filter(file -> !file.endsWith(".java"))
+        .collect(Collectors.partitioningBy(file -> file.startsWith("stdlib/")));
     assertEquals(new Result(0, ""), shellcheck(project, List.of("--norc"), scripts.get(false)));
     // These are parts of commands, and have their own .shellcheckrc.
     assertEquals(new Result(0, ""), shellcheck(project, List.of(), scripts.get(true)));

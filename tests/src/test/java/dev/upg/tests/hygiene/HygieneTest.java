@@ -96,14 +96,16 @@ final class HygieneTest {
   @Test
   void everyFileOfTheLibraryIsUsedAndChecks() {
     var library = Library.standard();
-    var files = Golden.files(LIBRARY, "").stream().filter(file -> Files.isRegularFile(file) && !file.endsWith(".upg-library"))
+    var files = Golden.files(LIBRARY, "").stream()
+        .filter(file -> Files.isRegularFile(file) && !file.endsWith(".upg-library"))
         .map(file -> Library.PREFIX + LIBRARY.relativize(file)).collect(Collectors.toCollection(TreeSet::new));
     assertEquals(files, new TreeSet<>(library.files().keySet()));
     // As the command checks them: what is in their functions, too. Each part has the errors of its whole module.
     var compiler = new Compiler(library);
     library.libraryModules().stream().map(name -> library.load(name).unit().span().file().name())
         .map(name -> LIBRARY.resolve(name.substring(Library.PREFIX.length()))).forEach(file -> assertEquals("",
-        Programs.rendered(compiler.compile(new SourceFile(file.toString(), Golden.read(file)), file).diagnostics())));
+            Programs
+                .rendered(compiler.compile(new SourceFile(file.toString(), Golden.read(file)), file).diagnostics())));
   }
 
   @Test

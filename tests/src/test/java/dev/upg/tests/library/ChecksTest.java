@@ -56,8 +56,9 @@ class ChecksTest {
 
   @Test
   void aCheckHasASentenceAndAdvice() {
-    assertEquals(List.of(), CHECKS.stream().filter(check -> !check.about().matches("([A-Z0-9`]|upg|etcd|systemd|apt|dnf)[^|]*[^.|]")
-        || check.advice().filter(String::isEmpty).isPresent()).toList());
+    assertEquals(List.of(),
+        CHECKS.stream().filter(check -> !check.about().matches("([A-Z0-9`]|upg|etcd|systemd|apt|dnf)[^|]*[^.|]")
+            || check.advice().filter(String::isEmpty).isPresent()).toList());
   }
 
   @Test
@@ -82,7 +83,8 @@ class ChecksTest {
     static TestFile read(Path file) {
       var text = Golden.read(file);
       var place = Programs.ROOT.relativize(file) + (file.toString().endsWith(".java") ? text : "");
-      return new TestFile(plain(place), WORD.matcher(text).results().map(word -> word.group()).collect(Collectors.toSet()));
+      return new TestFile(plain(place),
+          WORD.matcher(text).results().map(word -> word.group()).collect(Collectors.toSet()));
     }
 
     boolean covers(DeclaredCheck check) {

@@ -255,7 +255,8 @@ class ObservedMemberTest extends ToyJobs {
   @ParameterizedTest
   @ValueSource(strings = {"command=test -e fixed", "command=test -e fixed || touch broken-2.0"})
   void aResumeChecksTheNextStartAgain(String failure) throws IOException {
-    editModule("return server(node).next_options(release, \"--wipe\").map(one -> server(node).unsafe_at_restart(one.name, one.source,",
+    editModule(
+        "return server(node).next_options(release, \"--wipe\").map(one -> server(node).unsafe_at_restart(one.name, one.source,",
         "return _read(node, \"flags\").words().map(one -> server(node).unsafe_at_restart(one, \"flags\",");
     assertEnds(upgrade(INSTALL, on("a", failure)), FAILED);
     shell("cd a; touch fixed; rm -f broken-2.0; echo --wipe > flags");
@@ -287,9 +288,10 @@ class ObservedMemberTest extends ToyJobs {
 
   @Test
   void aStoppedServerGoesBeforeOneThatWaitsForItsQuorum() throws IOException {
-    editModule("action hand_over", """
-        probe is_down(node: Member) -> bool { return running_version(node) == none or node.name == "a" and _read(node, "../c/running") == "" }
-        action hand_over""");
+    editModule("action hand_over",
+        """
+            probe is_down(node: Member) -> bool { return running_version(node) == none or node.name == "a" and _read(node, "../c/running") == "" }
+            action hand_over""");
     kill("c");
     assertEnds(run("restart.upg", on("a,c")), 0);
     assertEquals("start-c stop-a start-a", events().replace("stop-c ", ""));
