@@ -4,6 +4,7 @@ import java.nio.file.*;
 import java.util.*;
 import java.util.concurrent.*;
 
+@SuppressWarnings("DefaultPackage") // It runs as a single source file.
 class Tools {
   static final ByteArrayOutputStream OUT = new ByteArrayOutputStream(), ERR = new ByteArrayOutputStream();
   static volatile CompletableFuture<Answer> ending;
@@ -54,8 +55,9 @@ class Tools {
         // Each caller has its own copy of the broker's login.
         String question = String.join("\n", words).replaceFirst("/proc/[0-9]+/fd/9", "");
         Answer answer = answers.get(question);
-        if (answer == null || answer.started < asked && asked - answer.ended >= Long.parseLong(lines.get(0)) * 1_000_000) {
-          answers.put(question, answer = run(words));
+        if (answer == null || (answer.started < asked && asked - answer.ended >= Long.parseLong(lines.get(0)) * 1_000_000)) {
+          answer = run(words);
+          answers.put(question, answer);
         }
         String stem = request.getPath().replaceFirst("request$", "");
         Files.write(Paths.get(stem + "out"), answer.out);
