@@ -239,7 +239,9 @@ final class DistributionTest {
         distribution.download(selection)
         distribution.install(selection)
         """;
-    assertFails("dpkg returned an error", run(repository, install.formatted(NEW)));
+    var failed = run(repository, install.formatted(NEW));
+    assertFails("dpkg returned an error", failed);
+    assertFalse(failed.toString().contains("not restored yet"), failed::toString);
     assertEquals("kv", repository.run("holds"));
     repository.run("rm hook; dpkg --configure kv; echo 'kill -KILL $SCRIPT_PID' > hook");
     assertFails("killed", run(repository, install.formatted(OLD)));
@@ -257,6 +259,46 @@ final class DistributionTest {
     accept("held-package");
     upgrade(repository, NEW);
     assertEquals("kv=" + NEW + " kv-tools=" + OLD, repository.run("installed; holds"));
+  }
+
+  @Thorough
+  @Test
+  void aPinThatWouldDowngradeAgainIsAFinding() throws Exception {
+    var repository = running("apt");
+    repository.run("publish kv " + NEW + "; printf 'Package: kv\\nPin: version " + OLD
+        + "\\nPin-Priority: 1001\\n' > etc/preferences");
+    assertFails("a pin of apt is against kv " + NEW, upgrade(repository, NEW));
+    repository.run("printf 'Package: kv\\nPin: version *\\nPin-Priority: 1001\\n' > etc/preferences");
+    upgrade(repository, NEW);
+    upgrade(repository, OLD);
+    assertEquals(3, starts().size());
+  }
+
+  @Thorough
+  @Test
+  void aHeldPackageOfTheSameSourceMovesOnlyIfThatIsAccepted() throws Exception {
+    var repository = running("apt");
+    repository.run("publish kv " + NEW + "; publish kv-tools " + NEW + "; hold kv-tools");
+    assertEquals("kv-tools is held, and stays at " + OLD + ". To upgrade it too, accept `held-package`",
+        upgrade(repository, NEW).getFirst());
+    accept("held-package");
+    upgrade(repository, NEW);
+    assertEquals("kv=" + NEW + " kv-tools=" + NEW, repository.run("installed"));
+    assertEquals("kv-tools", repository.run("holds"));
+  }
+
+  @Thorough
+  @Test
+  void aPackageWhoseScriptHasFailedRollsBack() throws Exception {
+    var repository = running("apt");
+    repository.run("publish kv " + NEW + "; echo '! dpkg-query --show kv | grep -q deb12u10 || exit 1' > hook");
+    assertFails("dpkg returned an error", upgrade(repository, NEW));
+    assertEquals(List.of("kv: was " + NEW + ", is " + OLD), run(repository, """
+        let selection = distribution.select(host[0], ["kv"], "%s")
+        report.require_none(selection.findings)
+        distribution.download(selection)
+        distribution.install(selection)
+        """.formatted(OLD)));
   }
 
   @Thorough
