@@ -2,6 +2,7 @@ package dev.upg.lsp;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.library.Library;
+import dev.upg.language.library.LibraryFolder;
 import dev.upg.language.source.FileErrors;
 
 import java.io.IOException;
@@ -28,6 +29,7 @@ final class BundledFiles {
 
   void extractLibrary() {
     try {
+      write(libraryFile(Library.PREFIX + LibraryFolder.MARK), "");
       for (var file : library.get().entrySet()) {
         write(libraryFile(file.getKey()), file.getValue());
       }

@@ -33,7 +33,8 @@ import java.util.stream.Stream;
  * told. Threads may share it.
  */
 public final class LibraryFolder implements ModuleSource {
-  private static final String MARK = ".upg-library";
+  /** The file that marks such a folder. */
+  public static final String MARK = ".upg-library";
 
   private final Path folder;
   private final Map<String, List<String>> paths;

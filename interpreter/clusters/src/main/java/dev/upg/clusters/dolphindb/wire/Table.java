@@ -3,6 +3,7 @@ package dev.upg.clusters.dolphindb.wire;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A table that a server gives back. Built row by row. */
 public final class Table {
@@ -34,7 +35,7 @@ public final class Table {
     }
   }
 
-  public Table row(Object... values) {
+  public Table row(@Nullable Object... values) {
     if (values.length != columns.size()) {
       throw new IllegalArgumentException(columns.size() + " columns, but " + Arrays.toString(values));
     }
