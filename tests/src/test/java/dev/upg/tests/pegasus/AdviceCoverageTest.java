@@ -31,7 +31,8 @@ final class AdviceCoverageTest {
   /** Names of input that is wrong, and quoted facts. */
   private static final Set<String> NO_COMMANDS = Set.of("address", "address:port", "container", "home", "port", "tools",
       "archive", "version", "shell_on", "collector_config", "config", "files", "prepare", "roll", "meta_level",
-      "restart_window",
+      "restart_window", "bulk_load", "meta.live_percentage", "ALIVE", "UNALIVE", ".packages", "only_move_primary",
+      "blind", "freezed",
       "${old}", "${line}", "package.previous", "server_list", "config.ini", "pegasus_server -v", "sha256sum",
       "${settings.join(\"",
       "\")}");
