@@ -5,6 +5,7 @@ import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Block;
+import dev.upg.language.tree.Docs;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
@@ -113,9 +114,11 @@ final class MissingGates {
   private static Optional<String> clusterGate(Place at) {
     // A gate that covers some of the nodes may be for another role.
     return at.module().uses().values().stream().flatMap(module -> module.functions().values().stream())
-        .filter(function -> function.marks().isClusterGate())
-        .min(Comparator.comparing(function -> function.marks().get(Mark.Kind.COVERS)
-            .filter(mark -> !mark.rest().equals("none")).isPresent()))
+        .filter(function -> function.marks().isClusterGate() && !function.isPrivate())
+        .min(Comparator.comparing((CheckedFunction function) -> function.marks().get(Mark.Kind.COVERS)
+            .filter(mark -> !mark.rest().equals("none")).isPresent())
+            .thenComparing(function -> !Docs.isListed(function.declaration().doc()))
+            .thenComparing(function -> function.signature().parameters().size()))
         .map(CheckedFunction::qualifiedName);
   }
 
