@@ -118,7 +118,8 @@ final class Cluster {
   }
 
   private static boolean namesProcess(Command command, Member member) {
-    return member.hasProcess() && command.text().replace("'", "").contains("/proc/" + member.pid);
+    var text = command.text().replace("'", "");
+    return member.hasProcess() && (text.contains("/proc/" + member.pid) || text.contains("pid=" + member.pid + " "));
   }
 
   private String status(Member member) {
