@@ -118,7 +118,7 @@ final class MissingGates {
         .min(Comparator.comparing((CheckedFunction function) -> function.marks().get(Mark.Kind.COVERS)
             .filter(mark -> !mark.rest().equals("none")).isPresent())
             .thenComparing(function -> !Docs.isListed(function.declaration().doc()))
-            .thenComparing(function -> function.signature().parameters().size()))
+            .thenComparingInt(function -> function.signature().parameters().size()))
         .map(CheckedFunction::qualifiedName);
   }
 
