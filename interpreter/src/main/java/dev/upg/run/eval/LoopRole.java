@@ -42,8 +42,7 @@ public enum LoopRole {
   public static boolean delegatesTurns(Foreach loop, CheckedModule module) {
     var body = loop.body().statements();
     return body.size() == 1 && body.getFirst() instanceof Statement.Evaluate call
-        && Term.of(call.expression(), module).callee().filter(turn -> !turn.module().unit().members().isEmpty())
-            .isPresent()
+        && Term.of(call.expression(), module).calls(turn -> !turn.module().unit().members().isEmpty())
         && of(loop, module) == ROLLS;
   }
 

@@ -101,6 +101,10 @@ final class ReportingSteps {
     }
     var call = "\"" + qualified
         + function.parameters().stream().flatMap(ReportingSteps::shown).collect(joining(", ", "(", ")")) + "\"";
+    if (qualified.equals("rolling.verify")) {
+      // This makes a loop one of turns, as the real step does.
+      return "say " + call + "; pause 1s; report.version(node, to: rollout.release.version)";
+    }
     return "if " + CONDITIONS.getOrDefault(name, "true") + " { say " + call
         + (function.kind() == Declaration.Kind.ACTION ? "; pause 1s }" : " }");
   }

@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -117,6 +118,7 @@ class SameRollTest {
       throws IOException {
     var expected = steps(own, database, down, options);
     assertTrue(expected.contains("rolling.stop(n2") && expected.contains("n2: sh -ec join"), expected);
+    assertTrue(expected.endsWith("done: [n1, n2, n3, n4, n6]"), expected);
     assertEquals(expected, steps(ofModule, database, down, options), "down: " + down + ", options: " + options);
   }
 
@@ -141,7 +143,7 @@ class SameRollTest {
 
   private record Step(Instant at, String node, String text) {}
 
-  /** Returns a line for each step and command. Last checks in a row count as one. */
+  /** Returns a line for each step and command, and one for the nodes that the summary calls done. Last checks in a row count as one. */
   private String steps(CheckedProgram program, String database, String down, Map<String, Object> options)
       throws IOException {
     var parameters = new HashMap<>(PARAMETERS);
@@ -149,6 +151,7 @@ class SameRollTest {
     parameters.keySet().retainAll(program.declaredParameters().keySet());
     var clock = Clock.virtual(Instant.EPOCH);
     var seen = new ConcurrentLinkedQueue<Step>();
+    var done = new ConcurrentSkipListSet<String>();
     var failures = new ConcurrentLinkedQueue<String>();
     new Run(new Program(LibraryCase.bind(program, inventory(database, down), parameters), Natives.all()),
         Cluster.of(new ScriptedHosts(request -> Response.of(0, "", ""), clock)), clock, event -> {
@@ -156,6 +159,8 @@ class SameRollTest {
             seen.add(new Step(said.at(), said.node().orElse(""), said.text()));
           } else if (event instanceof RunEvent.CommandStarted command && command.changes()) {
             seen.add(new Step(command.at(), command.node(), command.node() + ": " + command.text()));
+          } else if (event instanceof RunEvent.NodeEnded turn && !turn.helper()) {
+            done.add(turn.node());
           } else if (event instanceof RunEvent.Failed failed) {
             failures.add(failed.diagnostic().toString());
           }
@@ -168,6 +173,7 @@ class SameRollTest {
         lines.add(line);
       }
     });
+    lines.add("done: " + done);
     return String.join("\n", lines);
   }
 
