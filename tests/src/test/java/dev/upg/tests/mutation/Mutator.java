@@ -53,7 +53,7 @@ final class Mutator {
     if (loop.batch().isEmpty()) {
       add(Operator.WIDEN_BATCH, loop, head, head.text().replaceAll("(?s)\\bparallel .*", "") + "batch 100% ");
     }
-    loop.orderBy().map(this::leadership)
+    loop.orderBy().flatMap(this::leadership)
         .ifPresent(key -> add(Operator.LEADER_FIRST, loop, key.span(), "not (" + key.span().text() + ")"));
     var first = "(" + loop.items().span().text().replaceAll("\\bnode\\b", "item") + ")[0]";
     Children.walk(loop.body(), check -> condition(check).ifPresent(condition -> {
@@ -70,12 +70,18 @@ final class Mutator {
     }));
   }
 
-  /** A key that is a number gets the condition as its last argument. */
-  private Expression leadership(Expression key) {
-    return key instanceof Expression.Call call
-        && program.module().called(call).orElseThrow().signature().result() == Type.Simple.INT
-            ? call.arguments().getLast().value()
-            : key;
+  /** A key that is a number gets the condition as its last argument, unless the database has no leader. */
+  private Optional<Expression> leadership(Expression key) {
+    if (!(key instanceof Expression.Call call)) {
+      return Optional.of(key);
+    }
+    var signature = program.module().called(call).orElseThrow().signature();
+    if (signature.result() != Type.Simple.INT) {
+      return Optional.of(key);
+    }
+    return signature.parameters().getLast().type() == Type.Simple.BOOL
+        ? Optional.of(call.arguments().getLast().value())
+        : Optional.empty();
   }
 
   private static Optional<Expression> condition(Node node) {
