@@ -31,8 +31,7 @@ class OpenmldbServiceTest {
       assertFails(upgrade.run("apiserver.upg", Map.of()),
           "apiserver-1: the unit nameserver doesn't run the apiserver");
       systemd.set("apiserver-1", "unit=apiserver");
-      assertFails(upgrade.run("apiserver.upg", Map.of("mon", "yes")),
-          "can't be started under `mon`. Omit `mon` [monitor]");
+      assertFails(upgrade.run("apiserver.upg", Map.of("mon", "yes")), "can't be started under `mon`");
       assertEquals(List.of(), systemd.calls());
 
       var run = upgrade.run("apiserver.upg", Map.of());
@@ -54,6 +53,7 @@ class OpenmldbServiceTest {
       systemd.set("apiserver-1", "unit=apiserver");
       assertFails(upgrade.run("apiserver.upg", Map.of()),
           "apiserver-1: apiserver runs under `mon` in the unit apiserver");
+      assertFails(upgrade.run("restart.upg", Map.of()), "Start it without `mon` [monitor]");
     }
   }
 

@@ -41,22 +41,21 @@ class CassandraJobsTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      nothing | upgraded                    | 4.1.7 5.0.2       | 1
-      prepare | upgraded                    | 4.1.7 5.0.2       | 1
-      drain   | upgraded                    | 4.1.7 5.0.2       | 1
-      stop    | stop it first               | 4.1.7             | 1
-      install | but not version 5.0.2       | 4.1.7 4.1.7 4.1.7 | 2
-      start   | has exited                  | 4.1.7             | 1
-      ensure  | upgraded                    | 4.1.7 5.0.2       | 1
-      verify  | upgraded                    | 4.1.7 5.0.2       | 1
+      nothing | upgraded              | 4.1.7 5.0.2
+      prepare | upgraded              | 4.1.7 5.0.2
+      drain   | upgraded              | 4.1.7 5.0.2
+      stop    | stop it first         | 4.1.7
+      install | but not version 5.0.2 | 4.1.7 4.1.7
+      start   | has exited            | 4.1.7
+      ensure  | upgraded              | 4.1.7 5.0.2
+      verify  | upgraded              | 4.1.7 5.0.2
       """)
-  void aStepThatIsLeftOutIsMadeUpForOrRefused(String step, String outcome, String starts, int drains)
-      throws IOException {
+  void aStepThatIsLeftOutIsMadeUpForOrRefused(String step, String outcome, String starts) throws IOException {
     install("");
     var said = upgradeWithout(step);
     assertTrue(said.contains(outcome), said);
     assertEquals(starts, StandInServer.starts(home));
-    assertEquals(drains, Files.readAllLines(home.resolve("drained")).size());
+    assertEquals(1, Files.readAllLines(home.resolve("drained")).size());
   }
 
   @ParameterizedTest
@@ -75,7 +74,7 @@ class CassandraJobsTest {
     shell("sed -i '1i echo $3 >> calls' nodetool");
     MACHINE.said(home, "cassandra.restart(servers, node, 10s)");
     assertEquals(
-        List.of("info", "describecluster", "drain", "statusbinary", "describecluster",
+        List.of("info", "statusgossip", "describecluster", "drain", "statusbinary", "describecluster",
             "describecluster", "info"),
         Files.readAllLines(home.resolve("calls")).stream().filter(call -> !call.equals("version")).toList());
   }

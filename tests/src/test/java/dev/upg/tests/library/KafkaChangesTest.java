@@ -370,12 +370,12 @@ class KafkaChangesTest {
   @Thorough
   @ParameterizedTest(name = "without {0}")
   @CsvSource(delimiter = '|', textBlock = """
-      prepare   | 4.1.0 4.1.1       | done
-      shut down | 4.1.0             | is running, so nothing was installed
-      update    | 4.1.0 4.1.0 4.1.0 | but not version 4.1.1
-      restart   | 4.1.0             | Kafka on n4 has exited
-      catch up  | 4.1.0 4.1.1       | done
-      verify    | 4.1.0 4.1.1       | done
+      prepare   | 4.1.0 4.1.1 | done
+      shut down | 4.1.0       | is running, so nothing was installed
+      update    | 4.1.0 4.1.0 | but not version 4.1.1
+      restart   | 4.1.0       | Kafka on n4 has exited
+      catch up  | 4.1.0 4.1.1 | done
+      verify    | 4.1.0 4.1.1 | done
       """)
   void aStepThatIsLeftOutIsRefusedOrMadeUpFor(String step, String starts, String outcome) throws IOException {
     var loop = Golden.read(Programs.ROOT.resolve("playbooks/kafka/upgrade.upg"))
