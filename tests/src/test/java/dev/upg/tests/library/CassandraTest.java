@@ -57,9 +57,9 @@ class CassandraTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource(delimiter = '|', textBlock = """
       started before the install | sh start; echo $VERSION > installed | 4.1.7 4.1.7 5.0.2 | upgraded
-      nothing was installed      | true                                | 4.1.7 4.1.7 4.1.7 | but not version 5.0.2
+      nothing was installed      | true                                | 4.1.7 4.1.7       | but not version 5.0.2
       """)
-  void aNodeThatComesBackWithTheOldVersionIsRestartedOnce(String name, String install, String starts, String outcome)
+  void aNodeIsRestartedOnlyIfStartedBeforeTheInstallation(String name, String install, String starts, String outcome)
       throws IOException {
     Files.copy(Programs.RESOURCES.resolve("stdlib/cassandra/mixed-4.1.7.txt"), home.resolve("output"));
     Files.writeString(home.resolve("nodetool"), """

@@ -106,9 +106,9 @@ class KafkaTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource(delimiter = '|', textBlock = """
       started before the install | sh start; echo $VERSION > installed | 3.9.1 3.9.1 4.1.0 | upgraded
-      nothing was installed      | true                                | 3.9.1 3.9.1 3.9.1 | but not version 4.1.0
+      nothing was installed      | true                                | 3.9.1 3.9.1       | but not version 4.1.0
       """)
-  void aServerThatComesBackWithTheOldVersionIsRestartedOnce(String name, String install, String starts, String outcome)
+  void aServerIsRestartedOnlyIfStartedBeforeTheInstallation(String name, String install, String starts, String outcome)
       throws IOException {
     tool("topics", "");
     tool("metadata-quorum", replay("answers/quorum-3.9.1"));

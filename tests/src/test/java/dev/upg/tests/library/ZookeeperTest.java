@@ -37,9 +37,9 @@ class ZookeeperTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource(delimiter = '|', textBlock = """
       started before the install | sh start; echo $VERSION > installed | 3.8.4 3.8.4 3.9.3 | upgraded
-      nothing was installed      | true                                | 3.8.4 3.8.4 3.8.4 | but not version 3.9.3
+      nothing was installed      | true                                | 3.8.4 3.8.4       | but not version 3.9.3
       """)
-  void aServerThatComesBackWithTheOldVersionIsRestartedOnce(String name, String install, String starts, String outcome)
+  void aServerIsRestartedOnlyIfStartedBeforeTheInstallation(String name, String install, String starts, String outcome)
       throws IOException {
     StandInServer.install(home, "3.8.4", "zookeeper.QuorumPeerMain");
     Files.writeString(home.resolve("zoo.cfg"), "server.1=a:2888:3888\n");
