@@ -59,6 +59,22 @@ class ServerFilesTest {
   }
 
   @Test
+  void aNodeLeavesTheUploadOfAnotherWithTheSameUser() throws Exception {
+    var output = kv.runWithMounts("""
+        text=new file ../next
+        mkdir two
+        echo "host-2 ansible_connection=local home='$PWD/two'" >> ../hosts.ini
+        """, """
+        let servers = host.map(one -> service.Service(one, "kv", one.home, []))
+        let release = service.restart(servers, [], ["${node.home}/../next=kv.conf"])
+        servers[0].stage(release)
+        servers[1].stage(release)
+        servers[0].install(release)
+        """, "cat kv.conf; grep -rx new ../.upg/files | wc -l");
+    assertTrue(output.endsWith("new\n1"), output);
+  }
+
+  @Test
   void pegasusReplacesALinkToASharedConfigurationAndNotItsTarget() throws Exception {
     kv.shell("text=shared file ../config.ini; mkdir bin; ln -s ../../config.ini bin; text=new file ../next");
     var output = kv.runWithMounts("", """
