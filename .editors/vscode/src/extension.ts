@@ -5,7 +5,7 @@ import { lint, practice } from "./tasks";
 let server: Server | undefined;
 
 export function activate(context: ExtensionContext): void {
-  const output = window.createOutputChannel("upg");
+  const output = window.createOutputChannel("upg", { log: true });
   server = new Server(output);
   const restart = () => server?.restart();
   context.subscriptions.push(

@@ -1,6 +1,6 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { commands, type OutputChannel, window, workspace } from "vscode";
+import { commands, type LogOutputChannel, window, workspace } from "vscode";
 import { LanguageClient } from "vscode-languageclient/node";
 import { executable, inventories } from "./settings";
 
@@ -9,7 +9,7 @@ export class Server {
   private client: LanguageClient | undefined;
   private queue = Promise.resolve();
 
-  constructor(private readonly output: OutputChannel) {}
+  constructor(private readonly output: LogOutputChannel) {}
 
   restart(): Promise<void> {
     void this.stop();
@@ -25,7 +25,7 @@ export class Server {
   }
 
   private enqueue(step: () => Promise<void>): Promise<void> {
-    this.queue = this.queue.then(step).catch((error) => this.output.appendLine(String(error)));
+    this.queue = this.queue.then(step).catch((error) => this.output.error(String(error)));
     return this.queue;
   }
 
