@@ -2,7 +2,7 @@
 # Set UPG_PACKAGE_URL and UPG_PACKAGE_SHA256 to use a package, and UPG_PROFILE to select the rules.
 # They have no defaults here, which would hide top-level variables.
 .upg-lint:
-  image: maven:3-eclipse-temurin-21
+  image: maven:3.10-eclipse-temurin-25
   variables:
     UPG_REPOSITORY: "" # where to clone upg from, if there is no package
     UPG_REF: main # a branch or tag

@@ -1,9 +1,9 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <profiles version="21">
   <profile kind="CodeFormatterProfile" name="upg" version="21">
-    <setting id="org.eclipse.jdt.core.compiler.source" value="21"/>
-    <setting id="org.eclipse.jdt.core.compiler.compliance" value="21"/>
-    <setting id="org.eclipse.jdt.core.compiler.codegen.targetPlatform" value="21"/>
+    <setting id="org.eclipse.jdt.core.compiler.source" value="25"/>
+    <setting id="org.eclipse.jdt.core.compiler.compliance" value="25"/>
+    <setting id="org.eclipse.jdt.core.compiler.codegen.targetPlatform" value="25"/>
     <setting id="org.eclipse.jdt.core.formatter.tabulation.char" value="space"/>
     <setting id="org.eclipse.jdt.core.formatter.tabulation.size" value="2"/>
     <setting id="org.eclipse.jdt.core.formatter.indentation.size" value="2"/>

@@ -16,10 +16,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: 25
+      - uses: ./.github/actions/java
       - name: Check that the tag names the version
         run: test "$(./upg version)" = "upg ${GITHUB_REF_NAME#v}"
       - run: .package/build "$RUNNER_TEMP/packages"

@@ -88,7 +88,7 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.7.1</version>
+            <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.11.0</version>
             <executions><execution><phase>compile</phase><goals><goal>add-third-party</goal></goals></execution></executions>
             <configuration>
               <includedScopes>compile,runtime</includedScopes>

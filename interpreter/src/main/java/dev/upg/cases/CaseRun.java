@@ -131,7 +131,7 @@ public final class CaseRun {
       problems.add("`confirm` number " + (questions.size() + 1) + " was never asked");
     }
     compareOutput(problems);
-    return problems;
+    return List.copyOf(problems);
   }
 
   /** Not the source lines, which contain the messages of other failures too. */

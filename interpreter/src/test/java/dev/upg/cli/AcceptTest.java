@@ -4,17 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion.VersionFlag;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code --accept}. A node has the finding {@code leftover} while the file of its name exists. */
 final class AcceptTest extends CommandsInFolder {
@@ -56,9 +55,10 @@ final class AcceptTest extends CommandsInFolder {
     assertEnds(run("show"), Exit.FINE, SHOWN);
     var report = MAPPER.readTree(run("report", "--format", "json", "--out", "-").out());
     try (var schema = AcceptTest.class.getResourceAsStream("/run-report.schema.json")) {
-      assertEquals(Set.of(), JsonSchemaFactory.getInstance(VersionFlag.V7).getSchema(schema).validate(report));
+      assertEquals(List.of(),
+          SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7).getSchema(schema).validate(report));
     }
-    assertEquals(List.of("it is inert, see ticket 7"), report.get("accepted").findValuesAsText("reason"));
+    assertEquals(List.of("it is inert, see ticket 7"), report.get("accepted").findValuesAsString("reason"));
     assertEquals(report.get("accepted"), MAPPER.readTree(run("show", "--format", "json").out()).get("accepted"));
     run("report", "--out", "report.html");
     assertTrue(Files.readString(folder.resolve("report.html")).contains("<dt>accepted</dt>"));

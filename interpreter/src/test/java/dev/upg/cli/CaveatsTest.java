@@ -3,17 +3,16 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion.VersionFlag;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /** How a node that was given up, and one that ran a command before it was edited, appear in summaries and reports. */
 final class CaveatsTest extends CommandsInFolder {
@@ -61,10 +60,11 @@ final class CaveatsTest extends CommandsInFolder {
     var status = MAPPER.readTree(run("show", "--format", "json").out());
     var report = MAPPER.readTree(run("report", "--format", "json", "--out", "-").out());
     try (var schema = CaveatsTest.class.getResourceAsStream("/run-report.schema.json")) {
-      assertEquals(Set.of(), JsonSchemaFactory.getInstance(VersionFlag.V7).getSchema(schema).validate(report));
+      assertEquals(List.of(),
+          SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7).getSchema(schema).validate(report));
     }
-    assertEquals("given_up", status.at("/nodes/1/state").asText());
-    assertEquals("given up", report.at("/nodes/1/result").asText());
+    assertEquals("given_up", status.at("/nodes/1/state").asString());
+    assertEquals("given up", report.at("/nodes/1/result").asString());
     for (var key : List.of("givenUp", "edited")) {
       assertEquals(status.get(key), report.get(key));
       shown.add(Scrubbed.text(key + ": " + status.get(key) + "\n", folder));

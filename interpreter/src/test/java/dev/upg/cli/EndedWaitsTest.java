@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
 
 /** Only a wait whose time has run out is said to have timed out. */
 final class EndedWaitsTest extends CommandsInFolder {
@@ -26,7 +26,7 @@ final class EndedWaitsTest extends CommandsInFolder {
     var result = run("run", "a.upg", "--format", "json");
     var event = result.out().lines().filter(line -> line.contains("\"wait-ended\"")).findFirst();
     assertTrue(event.isPresent(), result::seen);
-    assertEquals(endedBy, new ObjectMapper().readTree(event.get()).path("endedBy").asText());
+    assertEquals(endedBy, new ObjectMapper().readTree(event.get()).path("endedBy").asString());
     try (var runs = Files.list(folder.resolve(".upg/runs"))) {
       var log = Files.readString(runs.findFirst().orElseThrow().resolve("run.log"));
       assertTrue(log.contains("wait 1 " + outcome + " after"), log);

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.run.clock.Clock;
 import dev.upg.run.journal.RunFolder;
@@ -13,6 +12,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /** What a plan expects from earlier runs. The clock skips pauses, which are long enough to hide what the commands take. */
 final class EstimateTest extends CommandsInFolder {
@@ -59,7 +59,7 @@ final class EstimateTest extends CommandsInFolder {
         "changed since: parameter at_once", "worst case");
     var json = new ObjectMapper().readTree(upg("plan a.upg -i hosts.ini --format json").out());
     assertEquals(33, Duration.ofMillis(json.at("/estimate/durationMs").asLong()).plusMinutes(1).toHours());
-    assertEquals(run, json.at("/estimate/runs/0/run").asText());
+    assertEquals(run, json.at("/estimate/runs/0/run").asString());
     assertTrue(json.has("atMost"));
   }
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Golden;
 import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 class InventoryCommandTest {
   @TempDir
@@ -49,10 +49,10 @@ class InventoryCommandTest {
   void jsonHasTheSame() throws IOException {
     var result = run("inventory", "-i", "hosts.ini", "--format", "json");
     var node = new ObjectMapper().readTree(result.out()).get("nodes").get(0);
-    assertEquals("web-1", node.get("name").asText());
-    assertEquals("ops@10.0.0.1:2222", node.get("address").asText());
-    assertEquals("www", node.get("become").asText());
-    assertTrue(node.get("variables").get("home").get("origin").asText().endsWith("hosts.ini:2"));
+    assertEquals("web-1", node.get("name").asString());
+    assertEquals("ops@10.0.0.1:2222", node.get("address").asString());
+    assertEquals("www", node.get("become").asString());
+    assertTrue(node.get("variables").get("home").get("origin").asString().endsWith("hosts.ini:2"));
     assertFalse(result.out().contains("geheim"), result.out());
   }
 

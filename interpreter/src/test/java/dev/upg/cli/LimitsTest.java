@@ -64,6 +64,21 @@ final class LimitsTest extends InProject {
     expect(status, "run a.upg", status == Exit.FINE ? "Succeeded" : "JSON exceeds a limit");
   }
 
+  @Test
+  void theDeepestJsonCanBeJournaled() throws IOException {
+    write("a.upg", """
+        playbook "a"
+        use json
+        scope kept(document: json) {
+          enter { say "entered" }
+          leave { say "left" }
+        }
+        with kept(json.parse("%s")) { fail "stopped" }
+        """.formatted("[".repeat(1000) + "]".repeat(1000)));
+    expect(Exit.STOPPED, "run a.upg", "stopped");
+    expect(Exit.STOPPED, "resume", "stopped");
+  }
+
   @ParameterizedTest
   @CsvSource({"(, )", "'1 + ', ''", "'not ', ''", "'1 if 0 else ', ''", "[, ].0"})
   void aTemplate(String before, String after) throws IOException {

@@ -3,7 +3,6 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Golden;
 import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 class LintCommandTest {
   @TempDir
@@ -49,8 +49,8 @@ class LintCommandTest {
     assertEquals(1, json.get("warnings").asInt());
     assertEquals(3, json.get("files").asInt());
     var first = json.get("diagnostics").get(0);
-    assertEquals("UPG2001", first.get("code").asText());
-    assertEquals("all/bad.upg", first.get("file").asText());
+    assertEquals("UPG2001", first.get("code").asString());
+    assertEquals("all/bad.upg", first.get("file").asString());
     assertEquals(4, first.get("line").asInt());
     assertEquals(5, first.get("column").asInt());
     assertEquals(9, first.get("endColumn").asInt());

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Executable;
 import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
@@ -15,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** What {@code upg lint} calls an error is shown before a run or a plan. */
 final class LintErrorsTest {
@@ -81,8 +81,8 @@ final class LintErrorsTest {
   void programsGetThemAsDiagnostics() throws IOException {
     var lines = run("run", "--format", "json").out().lines().toList();
     var first = new ObjectMapper().readTree(lines.getFirst());
-    assertEquals("diagnostic", first.get("event").asText());
-    assertEquals("UPG7101", first.get("diagnostic").get("code").asText());
+    assertEquals("diagnostic", first.get("event").asString());
+    assertEquals("UPG7101", first.get("diagnostic").get("code").asString());
   }
 
   @Test

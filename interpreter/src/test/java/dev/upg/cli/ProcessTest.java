@@ -128,7 +128,7 @@ class ProcessTest {
     }
     try (var lines = Files.lines(classes)) {
       assertEquals(List.of(), lines.filter(line -> line.matches(
-          ".*\\s(net\\.schmizz|org\\.apache\\.sshd|org\\.yaml|com\\.fasterxml|org\\.slf4j|dev\\.upg\\.(practice|ssh|view\\.TextView))\\..*"))
+          ".*\\s(net\\.schmizz|org\\.apache\\.sshd|org\\.yaml|tools\\.jackson|org\\.slf4j|dev\\.upg\\.(practice|ssh|view\\.TextView))\\..*"))
           .toList());
     }
   }

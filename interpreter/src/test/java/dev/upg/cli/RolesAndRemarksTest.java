@@ -3,11 +3,11 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /** A host with two servers, and what a playbook records for the summary, over a failure and a resume. */
 final class RolesAndRemarksTest extends CommandsInFolder {
@@ -57,7 +57,7 @@ final class RolesAndRemarksTest extends CommandsInFolder {
     compare(Path.of("src/test/resources/cli/roles-and-remarks.txt"));
 
     var report = new ObjectMapper().readTree(run("report", "--format", "json", "--out", "-").out());
-    assertEquals("writes may be lost", report.at("/remarked/0/text").asText());
+    assertEquals("writes may be lost", report.at("/remarked/0/text").asString());
     assertTrue(report.toString().contains("\"longest-pause\""), report::toString);
   }
 

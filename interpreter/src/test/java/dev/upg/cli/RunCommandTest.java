@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs on this machine without SSH: {@code ansible_connection=local}. */
 class RunCommandTest {
@@ -173,11 +173,11 @@ class RunCommandTest {
     var result = run("run", "a.upg", "-i", "hosts.ini", "--set", "version=2.10", "--format", "json");
     var events = result.out().lines().toList();
     var json = new ObjectMapper();
-    assertEquals("run-started", json.readTree(events.getFirst()).get("event").asText());
+    assertEquals("run-started", json.readTree(events.getFirst()).get("event").asString());
     var last = json.readTree(events.getLast());
-    assertEquals("run-ended", last.get("event").asText());
-    assertEquals("succeeded", last.get("outcome").asText());
-    assertTrue(Files.exists(folder.resolve(last.get("log").asText())));
+    assertEquals("run-ended", last.get("event").asString());
+    assertEquals("succeeded", last.get("outcome").asString());
+    assertTrue(Files.exists(folder.resolve(last.get("log").asString())));
     assertEquals("", result.err());
   }
 
@@ -186,7 +186,7 @@ class RunCommandTest {
     var result = run("run", "a.upg", "--format", "json");
     assertEquals(Exit.REFUSED, result.code());
     var first = new ObjectMapper().readTree(result.out().lines().findFirst().orElseThrow());
-    assertEquals("diagnostic", first.get("event").asText());
+    assertEquals("diagnostic", first.get("event").asString());
     assertEquals(1, first.get("version").asInt());
   }
 
@@ -230,7 +230,7 @@ class RunCommandTest {
     assertTrue(log().contains("--limit web-2: of loops"), log());
     var json = run("run", "a.upg", "-i", "hosts.ini", "--set", "version=1", "--limit", "web-2", "--format", "json");
     assertEquals("web-2",
-        new ObjectMapper().readTree(json.out().lines().findFirst().orElseThrow()).get("limit").get(0).asText());
+        new ObjectMapper().readTree(json.out().lines().findFirst().orElseThrow()).get("limit").get(0).asString());
   }
 
   @Test

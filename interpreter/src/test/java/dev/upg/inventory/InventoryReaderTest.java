@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Golden;
 import dev.upg.inventory.ansible.AnsibleConfig;
 import dev.upg.inventory.vault.VaultKeys;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class InventoryReaderTest {
   private static final Path CASES = Path.of("src/test/resources/inventory");
@@ -205,8 +205,8 @@ class InventoryReaderTest {
     var groups = new ArrayList<>(List.of(name));
     for (int i = 0; i < groups.size(); i++) {
       var group = inventory.path(groups.get(i));
-      group.path("hosts").forEach(host -> members.add(host.asText()));
-      group.path("children").forEach(child -> groups.add(child.asText()));
+      group.path("hosts").forEach(host -> members.add(host.asString()));
+      group.path("children").forEach(child -> groups.add(child.asString()));
     }
     return List.copyOf(members);
   }

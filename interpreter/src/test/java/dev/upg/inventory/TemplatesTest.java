@@ -3,7 +3,6 @@ package dev.upg.inventory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.inventory.ansible.AnsibleConfig;
 import dev.upg.inventory.vault.VaultKeys;
 import dev.upg.language.diagnostic.Diagnostics;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
 
 class TemplatesTest {
   private static final Path CASES = Path.of("src/test/resources/inventory/templates");

@@ -4,10 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.language.source.SourceFile;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -21,6 +17,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** An editor that talks to a real {@code upg lsp} process. It uses plain JSON, so it shares no protocol code with the server. */
 public final class Client implements AutoCloseable {
@@ -116,7 +114,7 @@ public final class Client implements AutoCloseable {
   JsonNode request(String method, Object params) {
     var response = response(method, params);
     if (response.has("error")) {
-      throw new IllegalStateException(response.at("/error/message").asText());
+      throw new IllegalStateException(response.at("/error/message").asString());
     }
     return response.get("result");
   }
@@ -139,7 +137,7 @@ public final class Client implements AutoCloseable {
   }
 
   static Path path(JsonNode uri) {
-    return Path.of(URI.create(uri.asText()));
+    return Path.of(URI.create(uri.asString()));
   }
 
   private int sendRequest(String method, Object params) {
@@ -164,7 +162,7 @@ public final class Client implements AutoCloseable {
       while (true) {
         var message = received.poll(3, TimeUnit.MINUTES);
         assertTrue(message != null && message.isObject(), () -> "expected a message, found " + message);
-        if (message.path("method").asText().equals("textDocument/publishDiagnostics")) {
+        if (message.path("method").asString().equals("textDocument/publishDiagnostics")) {
           published.put(path(message.at("/params/uri")), message.at("/params/diagnostics"));
         } else if (message.has("method")) {
           otherMessages.add(message.toString());

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.upg.Golden;
 import dev.upg.Sample;
 import dev.upg.Sampled;
@@ -19,12 +18,6 @@ import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Docs;
 import dev.upg.language.tree.Expression;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +30,12 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** One session with a real server, from {@code initialize} to {@code exit}. */
 final class ServerTest {
@@ -89,7 +88,7 @@ final class ServerTest {
       assertDoesNotThrow(() -> client.at("hover", file, offset, Map.of()));
     }
     assertEquals(List.of("roll"),
-        client.at("completion", file, text.indexOf("roll"), Map.of()).findValuesAsText("label"));
+        client.at("completion", file, text.indexOf("roll"), Map.of()).findValuesAsString("label"));
     client.edit(imported, steps);
     assertEquals(3,
         client.at("rename", imported, steps.indexOf("roll"), Map.of("newName", "go")).findValues("newText").size());
@@ -148,7 +147,7 @@ final class ServerTest {
     assertEquals("{\"line\":2,\"character\":16}", found.at("/range/start").toString());
     assertEquals(1, found.at("/relatedInformation/0/location/range/start/line").asInt());
     assertTrue(
-        Golden.read(Client.path(found.at("/codeDescription/href"))).startsWith("# " + found.get("code").asText()));
+        Golden.read(Client.path(found.at("/codeDescription/href"))).startsWith("# " + found.get("code").asString()));
     client.closeFiles();
     assertEquals(List.of(), codes(client.diagnostics(file)));
   }
@@ -224,7 +223,7 @@ final class ServerTest {
   @Test
   void searchesClosedFilesAndShowsDocComments() {
     assertEquals(List.of("healthy"),
-        client.request("workspace/symbol", Map.of("query", "Hlthy")).findValuesAsText("name"));
+        client.request("workspace/symbol", Map.of("query", "Hlthy")).findValuesAsString("name"));
     var file = RESOURCES.resolve("main.upg");
     var text = Golden.read(file) + "store.";
     client.edit(file, text);
@@ -285,7 +284,7 @@ final class ServerTest {
       var responses = assertDoesNotThrow(() -> client.atEach("completion", file, offsets), file.toString());
       for (int offset : offsets) {
         var offered = responses.get(offset);
-        if (uses.containsKey(offset) && !offered.findValuesAsText("label").contains(uses.get(offset).text())) {
+        if (uses.containsKey(offset) && !offered.findValuesAsString("label").contains(uses.get(offset).text())) {
           missing.add(uses.get(offset) + " " + uses.get(offset).text());
         }
       }
@@ -333,7 +332,7 @@ final class ServerTest {
     return "edited.upg:%d:%d: %s[%s]: %s".formatted(diagnostic.at("/range/start/line").asInt() + 1,
         diagnostic.at("/range/start/character").asInt() + 1,
         diagnostic.get("severity").asInt() == 1 ? "error" : "warning",
-        diagnostic.get("code").asText(), diagnostic.get("message").asText().lines().findFirst().orElseThrow());
+        diagnostic.get("code").asString(), diagnostic.get("message").asString().lines().findFirst().orElseThrow());
   }
 
   /** Both ends of every token. {@code -Dlsp.characters=true} adds the positions inside them, which takes minutes. */
@@ -353,7 +352,7 @@ final class ServerTest {
   }
 
   private static List<Code> codes(JsonNode diagnostics) {
-    return diagnostics.findValuesAsText("code").stream().map(id -> Code.of(id).orElseThrow()).toList();
+    return diagnostics.findValuesAsString("code").stream().map(id -> Code.of(id).orElseThrow()).toList();
   }
 
   private static void assertContains(String expected, Object found) {

@@ -1,11 +1,8 @@
 package dev.upg.lsp;
 
+import com.github.difflib.DiffUtils;
 import dev.upg.Golden;
 import dev.upg.language.source.SourceFile;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.github.difflib.DiffUtils;
-
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -13,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Shows responses the way an editor would, for golden files. */
 final class Transcript {
@@ -30,11 +28,11 @@ final class Transcript {
 
   String show(String method, JsonNode result) {
     return result.isNull() ? "nothing" : switch (method) {
-      case "completion" -> join(result.get("items"), " | ", item -> item.get("label").asText());
-      case "hover" -> result.at("/contents/value").asText().replaceAll("(?s)(#+ [^\n]*).*", "$1 …");
+      case "completion" -> join(result.get("items"), " | ", item -> item.get("label").asString());
+      case "hover" -> result.at("/contents/value").asString().replaceAll("(?s)(#+ [^\n]*).*", "$1 …");
       case "signatureHelp" -> {
         var active = result.at("/signatures/0/parameters/" + result.get("activeParameter") + "/label");
-        yield new StringBuilder(result.at("/signatures/0/label").asText()).insert(active.path(1).asInt(), '»')
+        yield new StringBuilder(result.at("/signatures/0/label").asString()).insert(active.path(1).asInt(), '»')
             .insert(active.path(0).asInt(), '«').toString();
       }
       case "definition" -> location(result);
@@ -42,13 +40,13 @@ final class Transcript {
       case "prepareRename" -> covered(result);
       case "rename" -> changes(result);
       case "codeAction" ->
-        join(result, "\n", action -> action.get("title").asText() + "\n" + changes(action.get("edit")));
+        join(result, "\n", action -> action.get("title").asString() + "\n" + changes(action.get("edit")));
       case "formatting", "rangeFormatting" -> difference(text, result);
-      case "documentSymbol" -> join(result, " ", symbol -> symbol.get("name").asText()
+      case "documentSymbol" -> join(result, " ", symbol -> symbol.get("name").asString()
           + (symbol.get("children").isEmpty() ? "" : "(" + show(method, symbol.get("children")) + ")"));
       case "selectionRange" -> Stream.iterate(result.get(0), one -> one.has("parent"), one -> one.get("parent"))
           .map(one -> covered(one.get("range"))).collect(Collectors.joining("\n"));
-      case "inlayHint" -> join(result, "\n", hint -> hint.get("label").asText());
+      case "inlayHint" -> join(result, "\n", hint -> hint.get("label").asString());
       case "semanticTokens/full" -> tokens(result.get("data"));
       default -> result.toString();
     };
@@ -91,7 +89,7 @@ final class Transcript {
     var result = new StringBuilder(text);
     items(edits).sorted(Comparator.comparingInt(edit -> offset(text, edit.at("/range/start")))).toList().reversed()
         .forEach(edit -> result.replace(offset(text, edit.at("/range/start")), offset(text, edit.at("/range/end")),
-            edit.get("newText").asText()));
+            edit.get("newText").asString()));
     return result.toString();
   }
 

@@ -1,8 +1,5 @@
 package dev.upg.cli.commands;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.inventory.Inventory;
 import dev.upg.inventory.InventoryNode;
 import dev.upg.inventory.InventoryReader;
@@ -18,6 +15,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An inventory as resolved, node by node. Not shown is what a playbook declares as secret, has a name like one, or is made from one.
@@ -129,7 +129,7 @@ record InventoryPages(Inventory inventory, Set<String> secrets) {
         map.forEach((key, item) -> object.set(String.valueOf(key), json(item)));
         yield object;
       }
-      default -> nodes.textNode(value.toString());
+      default -> nodes.stringNode(value.toString());
     };
   }
 }

@@ -1,7 +1,5 @@
 package dev.upg.cli.linting;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.cli.terminal.Environment;
 import dev.upg.language.command.CommandText;
 import dev.upg.language.command.Placeholder;
@@ -29,6 +27,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Shows the texts of commands to shellcheck, many at a time, and finds its remarks' places in the playbooks. Each value put in is
@@ -170,19 +171,30 @@ public final class Shellcheck {
     if (status > 1) {
       throw new IOException("it exited with status " + status + ": " + out.lines().findFirst().orElse("no message"));
     }
-    return status == 0 ? Map.of() : read(new ObjectMapper().readTree(out), byName);
+    return status == 0 ? Map.of() : read(Json.parse(out), byName);
+  }
+
+  /** A class of its own, because Java loads the exceptions that a class catches together with that class. */
+  private static final class Json {
+    static JsonNode parse(String text) throws IOException {
+      try {
+        return new ObjectMapper().readTree(text);
+      } catch (JacksonException e) {
+        throw new IOException(e.getOriginalMessage(), e);
+      }
+    }
   }
 
   private static Map<String, List<Remark>> read(JsonNode answer, Map<String, String> byName) {
     var found = new HashMap<String, List<Remark>>();
     for (var remark : answer.path("comments")) {
-      var text = byName.get(remark.path("file").asText());
+      var text = byName.get(remark.path("file").asString());
       // upg runs commands in a shell that has pipefail; see node/detect.sh.
-      if (text != null && !remark.path("message").asText().contains("option pipefail")) {
+      if (text != null && !remark.path("message").asString().contains("option pipefail")) {
         int start = offset(text, remark.path("line").asInt(1), remark.path("column").asInt(1));
         int end = offset(text, remark.path("endLine").asInt(1), remark.path("endColumn").asInt(1));
         found.computeIfAbsent(text, any -> new ArrayList<>()).add(new Remark(start, Math.max(start, end),
-            "SC" + remark.path("code").asText(), remark.path("message").asText().replaceAll("\\.$", "")));
+            "SC" + remark.path("code").asString(), remark.path("message").asString().replaceAll("\\.$", "")));
       }
     }
     return found;

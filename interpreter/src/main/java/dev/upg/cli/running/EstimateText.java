@@ -1,7 +1,5 @@
 package dev.upg.cli.running;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.journal.RunStore;
@@ -10,6 +8,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** A plan's estimate and what it rests on, for people and for programs. */
 record EstimateText(List<String> lines, Optional<JsonNode> json) {

@@ -1,8 +1,5 @@
 package dev.upg.cli.running;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.cli.options.RunOptions;
 import dev.upg.cli.options.RunOptions.Format;
 import dev.upg.cli.options.RunTarget;
@@ -47,6 +44,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One {@code upg plan}, from the text of the playbook to the exit status.
@@ -118,7 +118,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
       }
       var foreseen = options.policy().format() == Format.json ? run.execute() : printWhilePlanning(run, bound, target);
       environment.activity().show("Estimating the duration");
-      Acceptances.unused(bound, findings.path("accepted").findValuesAsText("code"))
+      Acceptances.unused(bound, findings.path("accepted").findValuesAsString("code"))
           .forEach(unused -> environment.err().println("upg: " + unused));
       environment.err().flush();
       if (out.isPresent() && foreseen.failure().isEmpty()) {

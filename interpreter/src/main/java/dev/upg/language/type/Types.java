@@ -31,7 +31,7 @@ public final class Types {
       case OptionalOf(var item) -> actual == Simple.NONE
           || accepts(item, present(actual));
       case Simple.STRING_OR_SECRET -> isTextOrSecret(actual);
-      case Simple simple -> isTextual(simple) && (actual instanceof Literals || isTextual(actual));
+      case Simple simple -> isString(simple) && (actual instanceof Literals || isString(actual));
       case Literals(var values) -> actual instanceof Literals(var some) && values.containsAll(some);
       case ListOf(var item) -> actual instanceof ListOf(var inner) && accepts(item, inner);
       case MapOf(var key, var value) -> actual instanceof MapOf(var k, var v) && accepts(key, k) && accepts(value, v);
@@ -47,7 +47,7 @@ public final class Types {
   }
 
   /** A path is a string that names a file: each is taken for the other. */
-  private static boolean isTextual(Type type) {
+  private static boolean isString(Type type) {
     return type == Simple.STRING || type == Simple.PATH;
   }
 

@@ -24,13 +24,20 @@ enum Leadership {
     ToIntFunction<Expression> role = part -> of(term.at(part));
     return switch (term.node()) {
       case Expression.Unary not -> -role.applyAsInt(not.operand());
-      case Expression.Binary test when test.operator() == BinaryOperator.EQUAL -> ofEqual(term.at(test.left()), term.at(test.right()));
-      case Expression.Binary test when test.operator() == BinaryOperator.NOT_EQUAL -> -ofEqual(term.at(test.left()), term.at(test.right()));
-      case Expression.Binary test when this == KNOWN && test.operator() == BinaryOperator.MATCHES -> named(term.at(test.right()));
-      case Expression.Binary test when this == KNOWN && test.operator() == BinaryOperator.IN -> named(term.at(test.left()));
-      case Expression.Binary both when both.operator() == BinaryOperator.AND -> Integer.signum(role.applyAsInt(both.left()) + role.applyAsInt(both.right()));
-      case Expression.Binary fallback when fallback.operator() == BinaryOperator.OR_ELSE -> role.applyAsInt(fallback.left());
-      case Expression.Conditional choice when choice.then() instanceof Expression.IntLiteral then && choice.otherwise() instanceof Expression.IntLiteral otherwise ->
+      case Expression.Binary test when test.operator() == BinaryOperator.EQUAL ->
+        ofEqual(term.at(test.left()), term.at(test.right()));
+      case Expression.Binary test when test.operator() == BinaryOperator.NOT_EQUAL ->
+        -ofEqual(term.at(test.left()), term.at(test.right()));
+      case Expression.Binary test when this == KNOWN && test.operator() == BinaryOperator.MATCHES ->
+        named(term.at(test.right()));
+      case Expression.Binary test when this == KNOWN && test.operator() == BinaryOperator.IN ->
+        named(term.at(test.left()));
+      case Expression.Binary both when both.operator() == BinaryOperator.AND ->
+        Integer.signum(role.applyAsInt(both.left()) + role.applyAsInt(both.right()));
+      case Expression.Binary fallback when fallback.operator() == BinaryOperator.OR_ELSE ->
+        role.applyAsInt(fallback.left());
+      case Expression.Conditional choice when choice.then() instanceof Expression.IntLiteral then
+          && choice.otherwise() instanceof Expression.IntLiteral otherwise ->
         role.applyAsInt(choice.condition()) * Long.signum(then.value() - otherwise.value());
       case Expression.ListLiteral list when list.items().size() == 1 -> role.applyAsInt(list.items().getFirst());
       case Expression.Index index -> role.applyAsInt(index.target());
@@ -38,10 +45,16 @@ enum Leadership {
       case Expression.Call ignored when term.calls("first", "last") -> of(term.arguments().getFirst());
       case Expression.Call ignored when this == KNOWN && Wording.callsOwn(term) -> ofResult(term);
       case Expression.Call ignored when this == KNOWN && term.calls("starts_with") -> named(term.arguments().getLast());
-      case Expression.Call call when term.called().filter(function -> function.signature().result() != Type.Simple.INT).isPresent() -> named(term.at(call.callee()));
-      case Foreach loop -> Integer.signum(loop.where().map(role::applyAsInt).orElse(0) * 2 + role.applyAsInt(loop.items()));
-      case Expression.NameUse use when term.declaration() instanceof Foreach loop && loop.body().span().contains(use.span()) -> of(term.at(loop));
-      case Expression.NameUse ignored -> named(term) != 0 || term.value().node() instanceof Expression.NameUse ? named(term) : of(term.value());
+      case Expression.Call call when term.called().filter(function -> function.signature().result() != Type.Simple.INT)
+          .isPresent() ->
+        named(term.at(call.callee()));
+      case Foreach loop ->
+        Integer.signum(loop.where().map(role::applyAsInt).orElse(0) * 2 + role.applyAsInt(loop.items()));
+      case Expression.NameUse use when term.declaration() instanceof Foreach loop
+          && loop.body().span().contains(use.span()) ->
+        of(term.at(loop));
+      case Expression.NameUse ignored ->
+        named(term) != 0 || term.value().node() instanceof Expression.NameUse ? named(term) : of(term.value());
       case Expression.Member ignored -> named(term);
       default -> 0;
     };

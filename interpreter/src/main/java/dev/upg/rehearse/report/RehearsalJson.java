@@ -1,6 +1,5 @@
 package dev.upg.rehearse.report;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.language.source.Span;
 import dev.upg.rehearse.TrialResult;
 import dev.upg.rehearse.TrialResult.Verdict;
@@ -8,6 +7,7 @@ import dev.upg.rehearse.Violation;
 import dev.upg.run.json.JsonOutput;
 import java.io.PrintWriter;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The result as one JSON object on one line. */
 public final class RehearsalJson {

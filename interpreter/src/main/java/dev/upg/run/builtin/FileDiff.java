@@ -49,7 +49,7 @@ final class FileDiff {
     if (hunks.size() > MOST_SHOWN) {
       shown.add("(" + (hunks.size() - MOST_SHOWN) + " more lines)");
     }
-    return shown;
+    return List.copyOf(shown);
   }
 
   private static List<String> hidden(List<String> lines, UnaryOperator<String> mask) {

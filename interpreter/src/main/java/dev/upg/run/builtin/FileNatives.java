@@ -141,6 +141,6 @@ final class FileNatives {
     if (!lines.isEmpty() || !facts.isEmpty()) {
       lines.addFirst(target.path() + (facts.isEmpty() ? "" : " (" + String.join(", ", facts) + ")"));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 }

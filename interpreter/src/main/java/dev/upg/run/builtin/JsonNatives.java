@@ -1,18 +1,10 @@
 package dev.upg.run.builtin;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.util.JsonParserDelegate;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,11 +13,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonParserDelegate;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Module {@code json}. */
 final class JsonNatives {
-  private static final ObjectMapper MAPPER = JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-      .build();
+  private static final int DEEPEST = 1000;
+  private static final ObjectMapper MAPPER = JsonMapper
+      .builder(JsonFactory.builder()
+          .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build()).build())
+      .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+      .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
   private static final Pattern PLAIN_NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_-]*");
 
   private JsonNatives() {}
@@ -94,7 +100,7 @@ final class JsonNatives {
   }
 
   static Value parse(String text) throws NativeFailure {
-    try (var parser = new WholeNumbers(MAPPER.getFactory().createParser(text))) {
+    try (var parser = new WholeNumbers(MAPPER.createParser(text))) {
       var content = MAPPER.readValue(parser, Object.class);
       if (parser.nextToken() != null) {
         throw new NativeFailure("Invalid JSON: unexpected text after the document");
@@ -102,23 +108,21 @@ final class JsonNatives {
       return new Value.Json(Optional.ofNullable(content), "$");
     } catch (StreamConstraintsException e) {
       throw new NativeFailure("JSON exceeds a limit: " + e.getOriginalMessage().replaceFirst(", from `.*", ")"));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new NativeFailure(
           "Invalid JSON: " + e.getOriginalMessage().replaceAll(" \\(start marker at .*", "") + ", in line "
               + e.getLocation().getLineNr() + ", column " + e.getLocation().getColumnNr());
-    } catch (IOException e) {
-      throw new NativeFailure("Invalid JSON: " + e.getMessage());
     }
   }
 
   private static Value documents(NativeCall call) {
     var found = new ArrayList<Value>();
     try (var values = MAPPER.readerFor(Object.class)
-        .<Object>readValues(new WholeNumbers(MAPPER.getFactory().createParser(call.text(0))))) {
+        .<Object>readValues(new WholeNumbers(MAPPER.createParser(call.text(0))))) {
       while (values.hasNextValue()) {
         found.add(new Value.Json(Optional.ofNullable(values.nextValue()), "$"));
       }
-    } catch (IOException anythingElse) {
+    } catch (JacksonException anythingElse) {
       return Value.NONE;
     }
     boolean structured = found.stream().allMatch(document -> ((Value.Json) document).content()
@@ -220,7 +224,7 @@ final class JsonNatives {
     }
 
     @Override
-    public Number getNumberValue() throws IOException {
+    public Number getNumberValue() {
       var number = super.getNumberValue();
       return number instanceof Integer small ? (Number) small.longValue() : number;
     }

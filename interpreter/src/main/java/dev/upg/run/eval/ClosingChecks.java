@@ -132,7 +132,7 @@ public final class ClosingChecks {
         break;
       }
       if (!checks.isEmpty() && changes(statement, frame)) {
-        return checks;
+        return List.copyOf(checks);
       }
     }
     return List.of();

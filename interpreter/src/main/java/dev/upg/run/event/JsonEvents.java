@@ -1,7 +1,5 @@
 package dev.upg.run.event;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.run.json.DiagnosticJson;
 import dev.upg.run.json.JsonOutput;
@@ -11,6 +9,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A run for machines: one JSON object a line, pure ASCII. Names never change within a version; new ones may be added, so a

@@ -143,6 +143,6 @@ final class DownProbes {
     if (mayBeDown && wait != null) {
       checks.add(wait);
     }
-    return checks;
+    return List.copyOf(checks);
   }
 }

@@ -50,7 +50,8 @@ final class Absences {
 
   void apply(Entry entry) {
     switch (entry) {
-      case Moment.Up up when outages.on(up.node()).noneMatch(left -> left.server().isNamed()) -> latestOf(up.node()).ifPresent(period -> endIfOpen(period, up.at()));
+      case Moment.Up up when outages.on(up.node()).noneMatch(left -> left.server().isNamed()) ->
+        latestOf(up.node()).ifPresent(period -> endIfOpen(period, up.at()));
       case Moment.AllUp all -> latest.values().forEach(period -> endIfOpen(period, all.at()));
       case Moment.Recovered recovered ->
         latestOf(recovered.node()).ifPresent(period -> period.end = Optional.of(recovered.at()));

@@ -1,6 +1,5 @@
 package dev.upg.run.history;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.language.library.LibrarySource;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.event.RunEvent;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Where even a successful run falls short of its playbook: nodes given up, findings accepted, commands edited since, and its own remarks. */
 public final class Caveats {

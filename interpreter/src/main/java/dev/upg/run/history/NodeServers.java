@@ -83,7 +83,7 @@ final class NodeServers {
         server.isFoundDown || down.stream().anyMatch(id::overlaps), server.isKnownDown, server.seen.first(),
         server.seen.last(), server.seen.isOutdatedBy(server.changes) || server.seen.isOutdatedBy(unnamed))));
     untouched.forEach(name -> states.add(ClusterStatus.Server.untouched(name, down.contains(ServerId.ANY))));
-    return states;
+    return List.copyOf(states);
   }
 
   /** Its place is added only if another server has its name. */

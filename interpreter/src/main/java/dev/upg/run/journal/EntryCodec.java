@@ -1,26 +1,30 @@
 package dev.upg.run.journal;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.upg.run.json.RecordCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.exc.JsonNodeException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Entries as JSON: {@code entry} is the record's name, the other fields are its components; empty ones are left out. A {@link Moment} is the field
  * {@code typed} of its {@link OlderMoment}.
  */
 final class EntryCodec {
-  /** What can be written must be readable, however long it is. */
+  /** What can be written must be readable, however long or deep it is. */
   static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
-      .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build()).build())
+      .streamReadConstraints(
+          StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).maxNestingDepth(Integer.MAX_VALUE).build())
+      .streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(Integer.MAX_VALUE).build()).build())
       .enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
   private static final String KIND = "entry";
   private static final String MOMENT = "moment";
@@ -28,8 +32,8 @@ final class EntryCodec {
   private static final Map<String, Class<? extends Entry>> KINDS = RecordCodec.kinds(Entry.class);
   private static final RecordCodec CODEC = new RecordCodec(false,
       List.of(new RecordCodec.Form<>(Answer.class, ValueCodec::write, ValueCodec::readAnswer), new RecordCodec.Form<>(
-          Place.class, place -> TextNode.valueOf(place.toString()), json -> Place.parse(json.asText())),
-          new RecordCodec.Form<>(Reason.class, why -> TextNode.valueOf(why.word()), json -> Reason.of(json.asText())
+          Place.class, place -> StringNode.valueOf(place.toString()), json -> Place.parse(json.asString())),
+          new RecordCodec.Form<>(Reason.class, why -> StringNode.valueOf(why.word()), json -> Reason.of(json.asString())
               .orElseThrow(() -> new IllegalArgumentException("unknown reason " + json))),
           new RecordCodec.Form<>(Entry.class, EntryCodec::json, EntryCodec::entry)));
 
@@ -37,16 +41,16 @@ final class EntryCodec {
 
   /** One line, pure ASCII. */
   static String write(Entry entry) {
-    try {
-      return MAPPER.writeValueAsString(json(entry));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("an entry that isn't JSON: " + entry, e);
-    }
+    return MAPPER.writeValueAsString(json(entry));
   }
 
   /** @throws IllegalArgumentException when it isn't an entry, with what is wrong */
   static Entry read(String text) {
-    return entry(tree(text));
+    try {
+      return entry(tree(text));
+    } catch (JsonNodeException e) {
+      throw new IllegalArgumentException("a field has the wrong type", e);
+    }
   }
 
   private static JsonNode json(Entry entry) {
@@ -58,13 +62,15 @@ final class EntryCodec {
   }
 
   private static Entry entry(JsonNode json) {
-    if (json.path(KIND).asText().equals(MOMENT)) {
+    if (json.path(KIND).asString().equals(MOMENT)) {
       var typed = json.path(TYPED);
-      return KINDS.containsKey(typed.path(KIND).asText()) ? entry(typed) : CODEC.read(json, OlderMoment.class).typed();
+      return KINDS.containsKey(typed.path(KIND).asString())
+          ? entry(typed)
+          : CODEC.read(json, OlderMoment.class).typed();
     }
-    var kind = KINDS.get(json.path(KIND).asText());
+    var kind = KINDS.get(json.path(KIND).asString());
     if (kind == null) {
-      throw new IllegalArgumentException("unknown entry type `" + json.path(KIND).asText() + "`");
+      throw new IllegalArgumentException("unknown entry type `" + json.path(KIND).asString() + "`");
     }
     return CODEC.read(OlderFormats.withMeaning((ObjectNode) json, kind), kind);
   }
@@ -82,7 +88,7 @@ final class EntryCodec {
   private static JsonNode tree(String text) {
     try {
       return MAPPER.readTree(text);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException("invalid JSON", e);
     }
   }

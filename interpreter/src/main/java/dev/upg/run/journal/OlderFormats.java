@@ -1,11 +1,11 @@
 package dev.upg.run.journal;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.language.meaning.ChangeMeaning.Kind;
 import dev.upg.language.meaning.CheckMeaning;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What journals of formats 1 and 2 lack. A resume appends entries of the current format to them.
@@ -31,12 +31,12 @@ public final class OlderFormats {
   static ObjectNode withMeaning(ObjectNode entry, Class<? extends Entry> kind) {
     if (kind == Entry.Gate.class && !entry.has("meaning")) {
       entry.put("meaning",
-          (entry.path("condition").asText().startsWith("not ") ? CheckMeaning.ABSENT : CheckMeaning.UNKNOWN).name());
+          (entry.path("condition").asString().startsWith("not ") ? CheckMeaning.ABSENT : CheckMeaning.UNKNOWN).name());
     } else if (kind == Entry.Intent.class && !entry.has("meaning")) {
-      var meaning = switch (entry.path("impact").asText()) {
+      var meaning = switch (entry.path("impact").asString()) {
         case "DISRUPTIVE" -> Kind.STOPS;
         case "HARMLESS" -> Kind.HARMLESS;
-        default -> VERB.matcher(entry.path("what").asText()).results()
+        default -> VERB.matcher(entry.path("what").asString()).results()
             .map(verb -> verb.group(1) == null ? Kind.STARTS : Kind.STOPS)
             .reduce(Kind.UNKNOWN, (earlier, later) -> later);
       };

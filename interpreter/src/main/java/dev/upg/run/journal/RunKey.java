@@ -1,8 +1,5 @@
 package dev.upg.run.journal;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -21,6 +18,9 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The key of a run, derived slowly from its secrets when it is first needed, or ahead of that. Thread-safe. */
 public final class RunKey {
@@ -80,7 +80,7 @@ public final class RunKey {
           .doFinal(EntryCodec.MAPPER.writeValueAsBytes(json));
       return Base64.getEncoder()
           .encodeToString(ByteBuffer.allocate(NONCE_BYTES + text.length).put(nonce).put(text).array());
-    } catch (GeneralSecurityException | IOException e) {
+    } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }
   }
@@ -92,8 +92,8 @@ public final class RunKey {
       var json = EntryCodec.MAPPER
           .readTree(cipher(Cipher.DECRYPT_MODE, bytes).doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES));
       return Optional.of(
-          new Content(ValueCodec.readAnswer(json), json.path(OBTAINED).valueStream().map(JsonNode::asText).toList()));
-    } catch (GeneralSecurityException | IOException e) {
+          new Content(ValueCodec.readAnswer(json), json.path(OBTAINED).valueStream().map(JsonNode::asString).toList()));
+    } catch (GeneralSecurityException | JacksonException e) {
       return Optional.empty();
     }
   }

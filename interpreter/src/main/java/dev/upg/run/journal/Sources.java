@@ -1,13 +1,13 @@
 package dev.upg.run.journal;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
-
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.ObjectMapper;
 
 /** The files that a run started with, by name: the user's, to report what differs on resume, and the library's, to resume with. */
 public record Sources(Map<String, String> texts) {
@@ -32,7 +32,7 @@ public record Sources(Map<String, String> texts) {
       return new Sources(MAPPER.readValue(in.readAllBytes(), new TypeReference<>() {}));
     } catch (StoreException e) {
       throw e;
-    } catch (IOException unreadable) {
+    } catch (IOException | JacksonException unreadable) {
       return new Sources(Map.of());
     }
   }

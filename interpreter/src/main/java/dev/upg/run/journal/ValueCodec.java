@@ -1,9 +1,5 @@
 package dev.upg.run.journal;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.language.value.Value;
 import dev.upg.language.value.Version;
 import java.math.BigDecimal;
@@ -11,6 +7,10 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Values as JSON: an object whose first field is the kind. A node is written without its secrets; others must be encrypted by the caller. */
 final class ValueCodec {
@@ -39,18 +39,19 @@ final class ValueCodec {
   static Answer readAnswer(JsonNode json) {
     if (json.has("masked")) {
       return new Answer.Masked(readAnswer(json.get("masked")),
-          Optional.of(json.path("encrypted").asText()).filter(text -> !text.isEmpty()));
+          Optional.of(json.path("encrypted").asString()).filter(text -> !text.isEmpty()));
     }
     if (json.has("why")) {
-      return new Answer.OnlyCode(json.path("code").asInt(), Answer.OnlyCode.Why.valueOf(json.get("why").asText()));
+      return new Answer.OnlyCode(json.path("code").asInt(), Answer.OnlyCode.Why.valueOf(json.get("why").asString()));
     }
     if (json.has("deflated")) {
       return new Answer.Compressed(Optional.of(json.path("code")).filter(JsonNode::isInt).map(JsonNode::asInt),
-          json.get("deflated").asText());
+          json.get("deflated").asString());
     }
     return json.has("value")
         ? new Answer.OfValue(read(json.get("value")))
-        : new Answer.OfCommand(json.path("code").asInt(), json.path("stdout").asText(), json.path("stderr").asText(),
+        : new Answer.OfCommand(json.path("code").asInt(), json.path("stdout").asString(),
+            json.path("stderr").asString(),
             json.path("truncated").asBoolean());
   }
 
@@ -93,27 +94,28 @@ final class ValueCodec {
   }
 
   private static Value read(JsonNode json) {
-    var kind = json.fieldNames().hasNext() ? json.fieldNames().next() : "";
+    var kind = json.propertyNames().stream().findFirst().orElse("");
     var content = json.path(kind);
     return switch (kind) {
       case "bool" -> Value.bool(content.asBoolean());
-      case "int" -> new Value.Int(Long.parseLong(content.asText()));
-      case "float" -> new Value.Float(Double.parseDouble(content.asText()));
-      case "text" -> Value.text(content.asText());
-      case "duration" -> new Value.Time(Duration.parse(content.asText()));
-      case "size" -> new Value.Size(Long.parseLong(content.asText()));
-      case "percent" -> new Value.Percent(new BigDecimal(content.asText()));
-      case "version" -> new Value.VersionNumber(Version.parse(content.asText()));
+      case "int" -> new Value.Int(Long.parseLong(content.asString()));
+      case "float" -> new Value.Float(Double.parseDouble(content.asString()));
+      case "text" -> Value.text(content.asString());
+      case "duration" -> new Value.Time(Duration.parse(content.asString()));
+      case "size" -> new Value.Size(Long.parseLong(content.asString()));
+      case "percent" -> new Value.Percent(new BigDecimal(content.asString()));
+      case "version" -> new Value.VersionNumber(Version.parse(content.asString()));
       case "list" -> new Value.Items(content.valueStream().map(ValueCodec::read).toList());
       case "map" -> {
         var entries = new LinkedHashMap<Value, Value>();
         content.forEach(pair -> entries.put(read(pair.get(0)), read(pair.get(1))));
         yield new Value.Entries(entries);
       }
-      case "record" -> new Value.Fields(content.asText(), fields(json));
-      case "node" -> new Value.NodeRef(content.asText(), json.path("host").asText(), Optional.empty(), fields(json));
-      case "secret" -> new Value.Secret(content.asText());
-      case "path" -> new Value.Json(Optional.ofNullable(plain(json.path("json"))), content.asText());
+      case "record" -> new Value.Fields(content.asString(), fields(json));
+      case "node" ->
+        new Value.NodeRef(content.asString(), json.path("host").asString(), Optional.empty(), fields(json));
+      case "secret" -> new Value.Secret(content.asString());
+      case "path" -> new Value.Json(Optional.ofNullable(plain(json.path("json"))), content.asString());
       case "none" -> Value.NONE;
       case "nothing" -> Value.NOTHING;
       default -> throw new IllegalArgumentException("unknown value type `" + kind + "`");
@@ -129,7 +131,7 @@ final class ValueCodec {
   /** As the parser of {@code json.parse} makes them: whole numbers are long, or larger. */
   private static Object plain(JsonNode json) {
     return switch (json.getNodeType()) {
-      case STRING -> json.asText();
+      case STRING -> json.asString();
       case BOOLEAN -> json.asBoolean();
       case NUMBER -> json.isBigInteger()
           ? json.bigIntegerValue()

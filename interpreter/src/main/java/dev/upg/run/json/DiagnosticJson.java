@@ -1,10 +1,10 @@
 package dev.upg.run.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Label;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A diagnostic as a JSON object:

@@ -1,14 +1,14 @@
 package dev.upg.run.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamWriteFeature;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** JSON for other programs. */
 public final class JsonOutput {
@@ -27,13 +27,11 @@ public final class JsonOutput {
 
   /** Prints a tree as one line, and flushes it. An {@code ObjectMapper} would be slow to start. */
   public static void println(JsonNode tree, PrintWriter out) {
-    try (var parser = tree.traverse(); var json = FACTORY.createGenerator(out)) {
+    try (var parser = tree.traverse(ObjectReadContext.empty());
+        var json = FACTORY.createGenerator(ObjectWriteContext.empty(), out)) {
       parser.nextToken();
       json.copyCurrentStructure(parser);
       json.writeRaw('\n');
-    } catch (IOException e) {
-      // A PrintWriter doesn't throw, so this is a bug.
-      throw new UncheckedIOException(e);
     }
   }
 }

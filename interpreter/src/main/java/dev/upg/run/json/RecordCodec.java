@@ -1,8 +1,5 @@
 package dev.upg.run.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.run.json.JsonField.Written;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -22,6 +19,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes a record as a JSON object with a field for each component, and reads it back. An empty {@code Optional} is left out, an
@@ -107,14 +107,14 @@ public record RecordCodec(boolean lowerCaseEnums, List<Form<?>> forms) {
 
   private JsonNode node(Object value) {
     return switch (value) {
-      case String text -> JSON.textNode(text);
+      case String text -> JSON.stringNode(text);
       case Integer number -> JSON.numberNode(number);
       case Long number -> JSON.numberNode(number);
       case Boolean bool -> JSON.booleanNode(bool);
-      case Instant at -> JSON.textNode(at.toString());
+      case Instant at -> JSON.stringNode(at.toString());
       case Duration length -> JSON.numberNode(length.toMillis());
       case Enum<?> constant when form(constant.getClass()).isEmpty() ->
-        JSON.textNode(lowerCaseEnums ? constant.name().toLowerCase(Locale.ROOT) : constant.name());
+        JSON.stringNode(lowerCaseEnums ? constant.name().toLowerCase(Locale.ROOT) : constant.name());
       case Optional<?> optional -> node(optional.orElseThrow());
       case List<?> items -> JSON.arrayNode().addAll(items.stream().map(this::node).toList());
       case Map<?, ?> entries -> {
@@ -155,11 +155,11 @@ public record RecordCodec(boolean lowerCaseEnums, List<Form<?>> forms) {
     }
     try {
       return switch ((Class<?>) type) {
-        case Class<?> kind when kind == String.class -> json.asText();
+        case Class<?> kind when kind == String.class -> json.asString();
         case Class<?> kind when kind == int.class || kind == Integer.class -> json.asInt();
         case Class<?> kind when kind == long.class -> json.asLong();
         case Class<?> kind when kind == boolean.class || kind == Boolean.class -> json.asBoolean();
-        case Class<?> kind when kind == Instant.class -> Instant.parse(json.asText());
+        case Class<?> kind when kind == Instant.class -> Instant.parse(json.asString());
         case Class<?> kind when kind == Duration.class -> Duration.ofMillis(json.asLong());
         case Class<?> kind when kind.isEnum() && form(kind).isEmpty() ->
           Arrays.stream(kind.getEnumConstants()).filter(one -> node(one).equals(json))

@@ -21,7 +21,6 @@ final class NodeLock {
   private final Claim claim;
   private final Clock clock;
   private final Consumer<LockFailure.Held> lost;
-  /** Not a monitor: nodes of a batch wait here for their hosts, in virtual threads. */
   private final ReentrantLock asking = new ReentrantLock();
   /** When the node was last asked, whatever it answered. */
   private Optional<Instant> asked = Optional.empty();

@@ -21,7 +21,6 @@ final class Releases {
   private final LockTargets nodes;
   private final Clock clock;
   private final Map<String, Search> searches = new HashMap<>();
-  /** Not a monitor: virtual threads wait here. */
   private final ReentrantLock searching = new ReentrantLock();
 
   Releases(LockTargets nodes, Clock clock) {

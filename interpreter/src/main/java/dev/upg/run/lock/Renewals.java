@@ -36,7 +36,6 @@ final class Renewals {
     for (var file : files) {
       var last = requests.get(file);
       if (takeover == null && (last == null || !last.isAlive())) {
-        // Not a virtual thread: the caller holds a monitor, which pins its carrier.
         var request = Thread.ofPlatform().daemon().name("upg-lock-" + file.node()).start(() -> renew(file, me, held));
         requests.put(file, request);
         sent.add(request);

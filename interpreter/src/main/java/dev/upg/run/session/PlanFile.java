@@ -2,11 +2,6 @@ package dev.upg.run.session;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.journal.Sources;
 import dev.upg.run.plan.Plan;
@@ -17,6 +12,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A plan in a file, by which a run does what was planned or nothing. The components' names are the file's keys.
@@ -33,9 +34,8 @@ public record PlanFile(Map<String, String> facts, Map<String, String> identity, 
   private static final int FORMAT = 1;
   private static final int SHOWN = 6;
   private static final String DAMAGED = "the plan is damaged. Run `upg plan` again";
-  private static final ObjectMapper MAPPER = new ObjectMapper()
-      .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-      .setDefaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL));
+  private static final ObjectMapper MAPPER = JsonMapper.builder()
+      .changeDefaultNullHandling(any -> JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL)).build();
 
   public static PlanFile of(Map<String, String> facts, Bound bound, Plan plan) {
     var sources = RunIdentity.files(bound);
@@ -54,10 +54,12 @@ public record PlanFile(Map<String, String> facts, Map<String, String> identity, 
     JsonNode json;
     try (var in = Files.newBufferedReader(file)) {
       json = MAPPER.readTree(in);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonIOException e) {
+      throw e.getCause();
+    } catch (JacksonException e) {
       throw new IOException("not a saved plan (invalid JSON)", e);
     }
-    if (json.path("format").asInt() != FORMAT) {
+    if (json.path("format").asInt(0) != FORMAT) {
       throw new IOException(json.path("format").isInt()
           ? "unsupported plan format " + json.path("format") + " (supported: " + FORMAT + ")"
           : "not a saved plan");
@@ -67,7 +69,7 @@ public record PlanFile(Map<String, String> facts, Map<String, String> identity, 
       if (plan.facts.containsKey("playbook")) {
         return plan;
       }
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IOException(DAMAGED, e);
     }
     throw new IOException(DAMAGED);

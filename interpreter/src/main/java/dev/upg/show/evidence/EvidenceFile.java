@@ -1,6 +1,5 @@
 package dev.upg.show.evidence;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.event.RunEvent;
@@ -14,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Adds to a run's evidence what happens in this process. A failure to do so is kept, and ends nothing. */
 public final class EvidenceFile implements EventListener, AutoCloseable {

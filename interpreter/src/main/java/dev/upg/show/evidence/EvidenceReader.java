@@ -1,8 +1,5 @@
 package dev.upg.show.evidence;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.language.diagnostic.Label;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.run.event.Cause;
@@ -22,6 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Reads a run's evidence, as far as it can be read. */
 public final class EvidenceReader {
@@ -57,7 +57,7 @@ public final class EvidenceReader {
         for (var line = in.readLine(); line != null; line = in.readLine()) {
           try {
             reader.on(MAPPER.readTree(line), run);
-          } catch (JsonProcessingException | IllegalArgumentException | DateTimeException e) {
+          } catch (JacksonException | IllegalArgumentException | DateTimeException e) {
             reader.unreadable += line.isBlank() ? 0 : 1;
           }
         }
@@ -76,8 +76,9 @@ public final class EvidenceReader {
     }
     boolean began = kind == EvidenceLine.ProcessBegan.class;
     if (began && event.path("format").asInt() != EvidenceFile.FORMAT) {
-      throw new IOException(run.describe(RunFiles.EVIDENCE) + " has unsupported format " + event.path("format").asText()
-          + " (supported: " + EvidenceFile.FORMAT + "): use the version of upg that wrote it");
+      throw new IOException(
+          run.describe(RunFiles.EVIDENCE) + " has unsupported format " + event.path("format").asString()
+              + " (supported: " + EvidenceFile.FORMAT + "): use the version of upg that wrote it");
     }
     var at = Instant.parse(text(event, "at"));
     if (began || processes.isEmpty()) {
@@ -127,15 +128,15 @@ public final class EvidenceReader {
 
   private Evidence.Problem problem(JsonNode event, Instant at, boolean asked) {
     var diagnostic = event.path("diagnostic");
-    var label = diagnostic.path("label").asText();
+    var label = diagnostic.path("label").asString();
     var notes = diagnostic.path("notes").valueStream().map(note -> CODEC.read(note, Note.class)).toList();
     var related = diagnostic.path("related");
     var calls = IntStream.range(0, label.equals(Label.IN_THIS_CALL) ? related.size() : 0)
-        .filter(i -> i == 0 || related.path(i).path("label").asText().equals(Label.CALLED_FROM_HERE))
+        .filter(i -> i == 0 || related.path(i).path("label").asString().equals(Label.CALLED_FROM_HERE))
         .mapToObj(i -> place(related.path(i))).flatMap(Optional::stream);
     return new Evidence.Problem(processes.size() - 1, at, optional(event, "node"), text(diagnostic, "code"),
         text(diagnostic, "title"), place(diagnostic).map(outer -> Cause.at(calls, outer)),
-        label, label.equals(Label.IN_THIS_CALL) ? related.path(0).path("label").asText() : label,
+        label, label.equals(Label.IN_THIS_CALL) ? related.path(0).path("label").asString() : label,
         notes, asked);
   }
 
@@ -149,6 +150,6 @@ public final class EvidenceReader {
   }
 
   private static Optional<String> optional(JsonNode event, String name) {
-    return event.has(name) ? Optional.of(event.get(name).asText()) : Optional.empty();
+    return event.has(name) ? Optional.of(event.get(name).asString()) : Optional.empty();
   }
 }

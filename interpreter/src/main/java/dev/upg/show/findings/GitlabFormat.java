@@ -1,8 +1,8 @@
 package dev.upg.show.findings;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.upg.run.json.JsonOutput;
 import java.io.PrintWriter;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** GitLab's Code Quality report (GitLab Docs, "Code Quality report format"): what a merge request shows beside its lines. */
 public final class GitlabFormat {

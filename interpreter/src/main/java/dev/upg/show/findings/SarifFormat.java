@@ -1,7 +1,5 @@
 package dev.upg.show.findings;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.source.Span;
 import dev.upg.run.json.JsonOutput;
@@ -10,6 +8,8 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * SARIF 2.1.0 (OASIS), as GitHub's code scanning wants it besides: rules with help, paths relative to the repository,

@@ -1,13 +1,13 @@
 package dev.upg.show.notify;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * How a webhook wants to be told, as its service documents it for text messages. What looks like a mention or like markup arrives as it was typed: names
@@ -69,9 +69,10 @@ public enum Form {
       var json = MAPPER.readTree(answer);
       return json.path(code).asInt() == 0
           ? Optional.empty()
-          : Optional.of(code + " " + json.path(code).asInt() + ", " + json.path(message).asText().lines().findFirst()
-              .orElse("no message"));
-    } catch (JsonProcessingException e) {
+          : Optional
+              .of(code + " " + json.path(code).asInt() + ", " + json.path(message).asString("").lines().findFirst()
+                  .orElse("no message"));
+    } catch (JacksonException e) {
       return Optional.empty();
     }
   }

@@ -1,7 +1,5 @@
 package dev.upg.show.report;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.history.Caveats;
 import dev.upg.run.history.RunRecord;
@@ -12,6 +10,8 @@ import dev.upg.show.view.RunJson;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** One object on a line, ASCII only: {@code run-report.schema.json} says what it has. */
 public record JsonReport(RunReport report, Evidence evidence, ObjectNode json) {

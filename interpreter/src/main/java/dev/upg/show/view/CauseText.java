@@ -191,7 +191,7 @@ public final class CauseText {
       kept.add(screen.ellipsis() + " " + omitted + (omitted == 1 ? " more line" : " more lines"));
       kept.add(part.lines.getLast());
       if (height(part, kept) <= rows) {
-        return kept;
+        return List.copyOf(kept);
       }
     }
     return List.of(cut(part, part.lines.getFirst(), rows));

@@ -1,13 +1,12 @@
 package dev.upg.show.view;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.run.plan.PlanItem;
 import dev.upg.run.plan.PlanItem.Block;
 import dev.upg.run.plan.PlanItem.Remark;
-
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The items of a plan as a JSON array, in the order of the run:

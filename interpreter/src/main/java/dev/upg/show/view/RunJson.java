@@ -1,6 +1,5 @@
 package dev.upg.show.view;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.history.Caveats;
 import dev.upg.run.history.Change;
@@ -12,6 +11,7 @@ import dev.upg.run.session.EarlierRuns;
 import dev.upg.run.session.TakenOver;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What is known of a run as a JSON object in one line:

@@ -9,11 +9,6 @@ import com.hierynomus.sshj.transport.kex.DHGroups;
 import com.hierynomus.sshj.transport.kex.ExtInfoClientFactory;
 import com.hierynomus.sshj.transport.mac.Macs;
 import com.hierynomus.sshj.userauth.keyprovider.OpenSSHKeyV1KeyFile;
-import java.security.KeyFactory;
-import java.security.KeyFactorySpi;
-import java.security.NoSuchAlgorithmException;
-import java.security.Provider;
-import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 import net.schmizz.keepalive.KeepAliveProvider;
@@ -39,7 +34,6 @@ final class Algorithms {
 
   /** Not changed after this; connections share it. */
   static Config config(CryptoPolicy policy) {
-    EcdsaKeys.install();
     var config = new ConfigImpl();
     config.setLoggerFactory(LoggerFactory.DEFAULT);
     config.setVersion("upg");
@@ -79,28 +73,5 @@ final class Algorithms {
   static KeyAlgorithm signing(String algorithm) {
     return HOST_KEYS.stream().filter(known -> known.getName().equals(algorithm)).findFirst()
         .orElseThrow(() -> new IllegalArgumentException("no key algorithm " + algorithm)).create();
-  }
-
-  /**
-   * Lets sshj read ECDSA keys on the JDK alone: it asks for a key factory by BouncyCastle's name {@code ECDSA}, which the
-   * JDK calls {@code EC}. Without this, a server whose host key is ECDSA can't be reached.
-   */
-  private static final class EcdsaKeys extends Provider {
-    private static final String NAME = "upg-ecdsa";
-
-    private EcdsaKeys() {
-      super(NAME, "1", "KeyFactory ECDSA by the JDK's EC");
-      putService(new Service(this, "KeyFactory", "ECDSA", KeyFactorySpi.class.getName(), null, null) {
-        @Override
-        public Object newInstance(Object parameter) throws NoSuchAlgorithmException {
-          return KeyFactory.getInstance("EC").getProvider().getService("KeyFactory", "EC").newInstance(null);
-        }
-      });
-    }
-
-    /** For the whole process, once; after all other providers, so that it changes nothing for them. */
-    static void install() {
-      Security.addProvider(new EcdsaKeys());
-    }
   }
 }

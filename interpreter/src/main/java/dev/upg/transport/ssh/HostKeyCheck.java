@@ -7,7 +7,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.security.interfaces.RSAPublicKey;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -59,14 +58,10 @@ final class HostKeyCheck implements HostKeyVerifier {
     return failure == null;
   }
 
-  /** sshj puts these first, in its own order. An RSA key signs in several ways, each an algorithm of its own. */
+  /** sshj puts the algorithms of these key types first, in its own order. */
   @Override
   public List<String> findExistingAlgorithms(String hostname, int port) {
-    var algorithms = new ArrayList<String>();
-    for (var type : known.keyTypes(settings.keyName(), settings.keyPort())) {
-      algorithms.addAll(type.equals("ssh-rsa") ? List.of("rsa-sha2-512", "rsa-sha2-256") : List.of(type));
-    }
-    return algorithms;
+    return known.keyTypes(settings.keyName(), settings.keyPort());
   }
 
   private HostFailure unknown(String type, byte[] key) {

@@ -22,26 +22,26 @@ final class PathsTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       do a(); do b()                                         | ab          |    | a ab
-      if c { do a() } else { do b() }                        | a b         |    | '' a b
-      if c { do a() }                                        | '' a        |    | '' a
-      if c { fail "x" }; do a()                              | a           |    | '' a
-      fail "x"; do a()                                       |             |    | ''
-      return; do a()                                         |             | '' |
-      if c { return }; do a()                                | a           | '' | '' a
+      if c { do a() } else { do b() }                        | a b         |    | - a b
+      if c { do a() }                                        | - a         |    | - a
+      if c { fail "x" }; do a()                              | a           |    | - a
+      fail "x"; do a()                                       |             |    | -
+      return; do a()                                         |             | -  |
+      if c { return }; do a()                                | a           | -  | - a
       try { do a() } rescue e { do b() }                     | a ab        |    | ab
       try { do a() } always { do b() }                       | ab          |    | ab
       try { return } always { do b() }                       |             | b  | b
       try { fail "x" } rescue e { do a() } always { do b() } | ab          |    | ab
-      foreach x in l { do a() }                              | a aa aaa    |    | '' a aa aaa
-      foreach x in l { if x { return }; do a() }             | a aa aaa    | '' a aa aaa | '' a aa aaa
-      wait until w timeout 1m; do a()                        | wa          |    | '' wa
-      wait until w timeout 1m else { do b() }                | b w         |    | '' b
-      wait until w timeout 1m else { fail "x" }              | w           |    | ''
-      wait until w timeout 1m repeating { do a() }           | aw w        |    | '' a
-      wait until w timeout 1m repeating { return }           | w           | '' | ''
-      ensure h { do a() }                                    | ah h        |    | '' a
+      foreach x in l { do a() }                              | a aa aaa    |    | - a aa aaa
+      foreach x in l { if x { return }; do a() }             | a aa aaa    | - a aa aaa  | - a aa aaa
+      wait until w timeout 1m; do a()                        | wa          |    | - wa
+      wait until w timeout 1m else { do b() }                | b w         |    | - b
+      wait until w timeout 1m else { fail "x" }              | w           |    | -
+      wait until w timeout 1m repeating { do a() }           | aw w        |    | - a
+      wait until w timeout 1m repeating { return }           | w           | -  | -
+      ensure h { do a() }                                    | ah h        |    | - a
       step "s" { do a() }                                    | a           |    | a
-      guard g every 1s { do a() }                            | a           |    | '' a
+      guard g every 1s { do a() }                            | a           |    | - a
       with s(), t() { do a() }                               | staz        |    | staz stz
       with s() { fail "x" }                                  |             |    | sz
       with s() { return }                                    |             | sz | sz
@@ -65,7 +65,7 @@ final class PathsTest {
     return written == null
         ? ""
         : text(new TreeSet<>(java.util.Arrays.stream(written.split(" "))
-            .map(path -> path.replace("'", "")).toList()));
+            .map(path -> path.replace("-", "")).toList()));
   }
 
   private static String text(Set<String> paths) {

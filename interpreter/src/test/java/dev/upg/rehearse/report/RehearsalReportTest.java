@@ -2,7 +2,6 @@ package dev.upg.rehearse.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Golden;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
@@ -35,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xml.sax.InputSource;
+import tools.jackson.databind.ObjectMapper;
 
 final class RehearsalReportTest {
   private static final RehearsalRequest.Selection SELECTION = new RehearsalRequest.Selection(7, 0, List.of(),

@@ -4,10 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion.VersionFlag;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import dev.upg.Golden;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
@@ -27,6 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Document;
 import org.xml.sax.InputSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Each format with the same wicked findings, and by the rules of those who read it. */
 final class ReportTest {
@@ -73,23 +73,23 @@ final class ReportTest {
   void sarifIsAsGithubWantsIt() throws IOException {
     var run = new ObjectMapper().readTree(written("sarif", WickedReport.report())).get("runs").get(0);
     var rules = run.at("/tool/driver/rules");
-    assertEquals(rules.size(), StreamSupport.stream(rules.spliterator(), false).map(rule -> rule.get("id").asText())
+    assertEquals(rules.size(), StreamSupport.stream(rules.spliterator(), false).map(rule -> rule.get("id").asString())
         .distinct().count());
     for (var rule : rules) {
-      assertFalse(rule.at("/shortDescription/text").asText().isBlank());
-      assertFalse(rule.at("/help/text").asText().isBlank());
+      assertFalse(rule.at("/shortDescription/text").asString().isBlank());
+      assertFalse(rule.at("/help/text").asString().isBlank());
     }
     for (var result : run.get("results")) {
       assertEquals(result.get("ruleId"), rules.get(result.get("ruleIndex").asInt()).get("id"));
-      assertFalse(result.at("/message/text").asText().isBlank());
+      assertFalse(result.at("/message/text").asString().isBlank());
       var place = result.at("/locations/0/physicalLocation");
       assertTrue(place.at("/region/startLine").asInt() >= 1);
-      var uri = java.net.URI.create(place.at("/artifactLocation/uri").asText());
+      var uri = java.net.URI.create(place.at("/artifactLocation/uri").asString());
       assertEquals(uri.isAbsolute(), !place.at("/artifactLocation").has("uriBaseId"), uri.toString());
       assertFalse(uri.getPath().contains(".."), uri.toString());
     }
     assertEquals(7, StreamSupport.stream(run.get("results").spliterator(), false)
-        .map(result -> result.at("/partialFingerprints/primaryLocationLineHash").asText()).distinct().count());
+        .map(result -> result.at("/partialFingerprints/primaryLocationLineHash").asString()).distinct().count());
   }
 
   /** GitHub Docs, "SARIF results exceed one or more limits": a file with more results is refused. */
@@ -101,11 +101,11 @@ final class ReportTest {
     format.write(all, new PrintWriter(text));
     assertEquals(List.of(), problems("sarif", text.toString()));
     var run = new ObjectMapper().readTree(text.toString()).at("/runs/0");
-    assertEquals(List.of("error", "error", "error", "error", "warning"), run.findValue("results").findValuesAsText(
+    assertEquals(List.of("error", "error", "error", "error", "warning"), run.findValue("results").findValuesAsString(
         "level"));
     var said = "The SARIF output lists 5 of 7 problems, errors first, because of GitHub's limit. "
         + "Use `--format json` for all of them.";
-    assertEquals(said, run.at("/invocations/0/toolExecutionNotifications/0/message/text").asText());
+    assertEquals(said, run.at("/invocations/0/toolExecutionNotifications/0/message/text").asString());
     assertEquals(Optional.of(said), format.cut(all));
     assertEquals(Optional.empty(), SARIF.cut(all));
   }
@@ -118,8 +118,9 @@ final class ReportTest {
     var found = Diagnostic.error(Code.UNEXPECTED, "`{` isn't closed: {0}, [see](1) and [x] (y)", span, "")
         .related(span, "}{1}");
     var run = new ObjectMapper().readTree(written("sarif", WickedReport.report(List.of(new Found("x.upg", found)))));
-    assertEquals("`{{` isn't closed: {{0}}, \\[see](1) and [x] (y)", run.at("/runs/0/results/0/message/text").asText());
-    assertEquals("}}{{1}}", run.at("/runs/0/results/0/relatedLocations/0/message/text").asText());
+    assertEquals("`{{` isn't closed: {{0}}, \\[see](1) and [x] (y)",
+        run.at("/runs/0/results/0/message/text").asString());
+    assertEquals("}}{{1}}", run.at("/runs/0/results/0/relatedLocations/0/message/text").asString());
   }
 
   /** Each finding one line, and the columns of a place behind a sign of two units counted in units. */
@@ -150,7 +151,7 @@ final class ReportTest {
       }
       at += line.length() + 1;
     }
-    return new ObjectMapper().readTree(written("gitlab", WickedReport.report(all))).findValuesAsText("fingerprint");
+    return new ObjectMapper().readTree(written("gitlab", WickedReport.report(all))).findValuesAsString("fingerprint");
   }
 
   private static String written(String format, Report report) throws IOException {
@@ -175,7 +176,8 @@ final class ReportTest {
     }
     var file = format.equals("json") ? "/lint.schema.json" : "/schema/sarif-schema-2.1.0.json";
     try (var schema = ReportTest.class.getResourceAsStream(file)) {
-      return JsonSchemaFactory.getInstance(VersionFlag.V7).getSchema(new ObjectMapper().readTree(schema))
+      return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
+          .getSchema(new ObjectMapper().readTree(schema))
           .validate(new ObjectMapper().readTree(json)).stream().map(Object::toString).toList();
     }
   }
@@ -183,10 +185,10 @@ final class ReportTest {
   /** GitLab Docs, "Code Quality report format". */
   private static void requireCodeQuality(JsonNode issue) {
     for (var field : List.of("description", "check_name", "fingerprint", "severity")) {
-      assertFalse(issue.get(field).asText().isBlank(), field);
+      assertFalse(issue.get(field).asString().isBlank(), field);
     }
-    assertTrue(List.of("info", "minor", "major", "critical", "blocker").contains(issue.get("severity").asText()));
-    assertFalse(issue.at("/location/path").asText().startsWith("./"));
+    assertTrue(List.of("info", "minor", "major", "critical", "blocker").contains(issue.get("severity").asString()));
+    assertFalse(issue.at("/location/path").asString().startsWith("./"));
     assertTrue(issue.at("/location/lines/begin").asInt() >= 1);
   }
 

@@ -5,9 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion.VersionFlag;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import dev.upg.Golden;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.RunFolder;
@@ -34,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xml.sax.InputSource;
+import tools.jackson.databind.ObjectMapper;
 
 /** Each form of the same runs. */
 final class RunReportTest {
@@ -48,7 +48,7 @@ final class RunReportTest {
     var report = new Tales(folder).told(name);
     var base = name.replace(' ', '-');
     var json = json(report);
-    assertEquals(Set.of(), problems(json));
+    assertEquals(List.of(), problems(json));
     var junit = junit(report);
     var suite = DocumentBuilderFactory.newInstance().newDocumentBuilder()
         .parse(new InputSource(new StringReader(junit)));
@@ -104,7 +104,7 @@ final class RunReportTest {
   @CsvSource({"running without evidence, 0", "resuming, 1", "cut, 1"})
   void aRunningChangeIsNotUnknown(String name, int unknown) throws IOException {
     var json = json(new Tales(folder).told(name));
-    assertEquals(Set.of(), problems(json));
+    assertEquals(List.of(), problems(json));
     assertEquals(unknown, new ObjectMapper().readTree(json).get("unknown").size());
   }
 
@@ -162,10 +162,11 @@ final class RunReportTest {
     return text.toString();
   }
 
-  private static Set<?> problems(String json) throws IOException {
+  private static List<?> problems(String json) throws IOException {
     try (var schema = RunReportTest.class.getResourceAsStream("/run-report.schema.json")) {
-      return JsonSchemaFactory.getInstance(VersionFlag.V7).getSchema(new ObjectMapper().readTree(schema)).validate(
-          new ObjectMapper().readTree(json));
+      return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
+          .getSchema(new ObjectMapper().readTree(schema)).validate(
+              new ObjectMapper().readTree(json));
     }
   }
 }

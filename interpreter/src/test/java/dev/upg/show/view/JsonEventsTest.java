@@ -3,11 +3,8 @@ package dev.upg.show.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Golden;
 import dev.upg.run.event.JsonEvents;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,6 +12,8 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 class JsonEventsTest {
   private static final Path EXPECTED = Path.of("src/test/resources/view");
@@ -30,7 +29,7 @@ class JsonEventsTest {
     view.diagnostic(Recorded.at(0), Recorded.failure());
     var first = new TreeMap<String, String>();
     for (var line : written.toString().lines().toList()) {
-      first.putIfAbsent(new ObjectMapper().readTree(line).get("event").asText(), line);
+      first.putIfAbsent(new ObjectMapper().readTree(line).get("event").asString(), line);
     }
     Golden.compare(EXPECTED.resolve("events.jsonl"), String.join("\n", first.values()));
   }

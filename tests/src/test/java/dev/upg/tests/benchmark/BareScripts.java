@@ -1,7 +1,5 @@
 package dev.upg.tests.benchmark;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.clusters.host.WorkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Restarts three real servers of each of four databases under a writer: with a script that has the vendor's steps and no other check, and with upg. */
 final class BareScripts {
@@ -135,7 +135,7 @@ final class BareScripts {
     Watched.run(work, List.of(launcher, "report", "--format", "json", "--out", "report.json"));
     return new ObjectMapper().readTree(work.resolve("report.json").toFile()).findValues("outOfService").stream()
         .flatMap(JsonNode::valueStream).mapToDouble(period -> Duration
-            .between(Instant.parse(period.path("start").asText()), Instant.parse(period.path("end").asText()))
+            .between(Instant.parse(period.path("start").asString()), Instant.parse(period.path("end").asString()))
             .toMillis() / 1e3)
         .average().orElseThrow();
   }

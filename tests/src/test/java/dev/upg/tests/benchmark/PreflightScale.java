@@ -1,12 +1,12 @@
 package dev.upg.tests.benchmark;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.clusters.host.WorkFolder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import tools.jackson.databind.ObjectMapper;
 
 /** The time from the start of a Pegasus upgrade to its first change, on models with 3 and with 30 replica servers. */
 final class PreflightScale {
@@ -53,7 +53,7 @@ final class PreflightScale {
     int open = 0;
     for (var line = events.readLine(); line != null; line = events.readLine()) {
       var event = JSON.readTree(line);
-      switch (event.path("event").asText()) {
+      switch (event.path("event").asString()) {
         case "run-started" -> start = System.nanoTime();
         case "command-ended" -> open--;
         case "command-started" -> {

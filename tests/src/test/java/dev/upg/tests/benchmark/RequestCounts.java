@@ -1,6 +1,5 @@
 package dev.upg.tests.benchmark;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.clusters.host.WorkFolder;
 import dev.upg.tests.check.Programs;
 import dev.upg.tests.endtoend.UpgProcess;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.ObjectMapper;
 
 /** What an undisturbed upgrade costs a node, beside the figures of {@code request-counts.txt}. */
 public final class RequestCounts {
@@ -68,11 +68,11 @@ public final class RequestCounts {
       var repeating = new HashSet<Long>();
       for (var text : upg.seen().lines().filter(any -> any.startsWith("{")).toList()) {
         var event = JSON.readTree(text);
-        switch (event.path("event").asText()) {
+        switch (event.path("event").asString()) {
           case "wait-polled" -> repeating.add(event.path("id").asLong());
           case "wait-ended" -> repeating.remove(event.path("id").asLong());
           case "command-started" -> {
-            nodes.add(event.path("node").asText());
+            nodes.add(event.path("node").asString());
             all++;
             first += repeating.isEmpty() ? 1 : 0;
           }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
 import dev.upg.run.session.ThisProcess;
-import dev.upg.tests.ci.ProjectCopy.Result;
 import dev.upg.tests.check.Programs;
+import dev.upg.tests.ci.ProjectCopy.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,7 +70,7 @@ final class JavaLintTest {
   void aLibraryOlderThanAnotherNeedsFails() throws Exception {
     dependOn(
         """
-            <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+            <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
             <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.15.2</version></dependency>
             """);
     assertFails("RequireUpperBoundDeps", "jackson-annotations:2.15.2");

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Gate;
 import dev.upg.Seed;
 import dev.upg.tests.check.Programs;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Runs {@code upg rehearse} for the lines of {@code rehearsals.txt}. {@code -Dplaybooks=REGEX} selects lines, and
@@ -129,8 +129,8 @@ final class RehearsalsTest {
     var json = new ObjectMapper().readTree(result.out());
     var runs = json.get("runs").valueStream().toList();
     System.out.println("upg rehearse " + rehearsal + ": " + json.get("tookMs").asLong() / 1000 + " s, "
-        + runs.stream().collect(Collectors.groupingBy(run -> run.get("result").asText(), Collectors.counting()))
-        + ", starting with " + runs.stream().limit(4).map(run -> run.get("id").asText()).toList());
+        + runs.stream().collect(Collectors.groupingBy(run -> run.get("result").asString(), Collectors.counting()))
+        + ", starting with " + runs.stream().limit(4).map(run -> run.get("id").asString()).toList());
     assertEquals("",
         runs.stream().filter(RehearsalsTest::isBad).map(JsonNode::toPrettyString).collect(Collectors.joining("\n")));
     assertEquals(0, result.code(), result::seen);
@@ -142,12 +142,12 @@ final class RehearsalsTest {
 
   private static boolean isBad(JsonNode run) {
     return !run.get("violations").isEmpty()
-        || UNATTENDED.contains(run.path("kind").asText()) && run.get("interventions").asInt() > 0
+        || UNATTENDED.contains(run.path("kind").asString()) && run.get("interventions").asInt() > 0
             && !onlyNeededItsTablet(run);
   }
 
   private static boolean onlyNeededItsTablet(JsonNode run) {
-    return run.get("kind").asText().equals("abort") && TABLET_STARTED
-        .matcher(run.get("steps").valueStream().map(JsonNode::asText).collect(Collectors.joining("\n"))).matches();
+    return run.get("kind").asString().equals("abort") && TABLET_STARTED
+        .matcher(run.get("steps").valueStream().map(JsonNode::asString).collect(Collectors.joining("\n"))).matches();
   }
 }

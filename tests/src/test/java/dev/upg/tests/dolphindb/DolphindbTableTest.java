@@ -2,7 +2,6 @@ package dev.upg.tests.dolphindb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.cases.CaseFile;
 import dev.upg.cases.CaseFile.Exchange;
 import dev.upg.cases.CaseFile.Line;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import tools.jackson.databind.ObjectMapper;
 
 /** Module {@code dolphindb} against recorded answers: one {@code .case} file for each function and state. */
 public class DolphindbTableTest {

@@ -7,17 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Gate;
 import dev.upg.Thorough;
 import dev.upg.cli.Session;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The command: signals, exit status, and what it prints for machines and for those who mistype. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -67,8 +66,8 @@ class CommandTest {
     for (var line : upg.seen().lines().toList()) {
       var event = json.readTree(line);
       assertTrue(event.isObject() && event.hasNonNull("event") && event.hasNonNull("at"), line);
-      if (event.get("event").asText().equals("node-started")) {
-        nodes.add(event.get("node").asText());
+      if (event.get("event").asString().equals("node-started")) {
+        nodes.add(event.get("node").asString());
       }
     }
     assertEquals(List.of("collector-1"), nodes.build().distinct().toList());

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.clusters.folder.ScriptedCluster;
 import dev.upg.practice.PracticeClusters;
 import dev.upg.practice.PracticeFolders;
@@ -22,6 +20,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The practice cluster of Patroni's major upgrade, under its writer, and real upg processes that work on it. */
 final class MajorUpgrade implements AutoCloseable {
@@ -91,8 +91,8 @@ final class MajorUpgrade implements AutoCloseable {
       var step = "";
       for (var text = upg.readLine(); text.isPresent(); text = upg.readLine()) {
         var event = JSON.readTree(text.filter(one -> one.startsWith("{")).orElse("{}"));
-        if (event.path("event").asText().equals("step-started")) {
-          step = event.path("title").asText();
+        if (event.path("event").asString().equals("step-started")) {
+          step = event.path("title").asString();
         }
         if (isDue.test(step, event)) {
           assertEquals(128 + 9, upg.signal("KILL").end());

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.clusters.script.ScriptFiles;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.PracticeCluster;
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A practice cluster and its operator, who upgrades it with a file and a command, and changes servers by hand between two commands of upg. Each

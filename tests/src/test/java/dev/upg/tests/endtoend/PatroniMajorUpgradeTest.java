@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.upg.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import tools.jackson.databind.JsonNode;
 
 /** The major upgrade of PostgreSQL under Patroni, on real servers under a writer. */
 @Thorough
@@ -169,7 +169,7 @@ final class PatroniMajorUpgradeTest {
         var killed = new HashSet<String>();
         var command = first;
         while (major.kill(command, (step, event) -> isChange(event)
-            && killed.add(step + event.path("node").asText() + event.path("command").asText()))) {
+            && killed.add(step + event.path("node").asString() + event.path("command").asString()))) {
           command = RESUME;
         }
         System.out.println("RESULT killed " + killed.size() + " times");
@@ -187,7 +187,7 @@ final class PatroniMajorUpgradeTest {
       var killed = new ArrayList<String>();
       while (killed.isEmpty() || !killed.getLast().contains("/restart")) {
         assertTrue(major.kill(major.upgrade(), (step, event) -> {
-          var change = event.path("command").asText().lines().findFirst().orElse("").replaceAll("pg-\\d|127[.\\d]+",
+          var change = event.path("command").asString().lines().findFirst().orElse("").replaceAll("pg-\\d|127[.\\d]+",
               "");
           return isChange(event) && !step.equals("trial") && !killed.contains(change) && killed.add(change);
         }));

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Gate;
 import dev.upg.Golden;
 import dev.upg.Thorough;
@@ -19,6 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code upg rehearse} on the tutorial's practice cluster. */
 final class RehearseCommandTest {
@@ -51,7 +51,7 @@ final class RehearseCommandTest {
     var run = json.get("runs").valueStream().filter(one -> one.get("id").equals(json.at("/violations/0/run")))
         .findFirst().orElseThrow();
 
-    var page = Files.readString(folder.resolve(run.get("report").asText()));
+    var page = Files.readString(folder.resolve(run.get("report").asString()));
     for (var part : List.of("rehearsal failed", "&lt;b&gt;$HOME", "class=\"chart\"", "mine.upg:",
         "Down at once: 0 of 3",
         "would take about")) {
@@ -59,11 +59,11 @@ final class RehearseCommandTest {
     }
 
     var shell = new ProcessBuilder("sh", "-c",
-        "upg() { printf '%s\\n' \"$@\"; }; " + run.get("repeat").asText() + " --format json").start();
+        "upg() { printf '%s\\n' \"$@\"; }; " + run.get("repeat").asString() + " --format json").start();
     var again = new Session(folder).run(shell.inputReader().lines().toArray(String[]::new));
     assertEquals(1, again.code(), again::seen);
     var runs = new ObjectMapper().readTree(again.out()).get("runs");
-    assertEquals(List.of("undisturbed", run.get("id").asText()), runs.findValuesAsText("id"));
+    assertEquals(List.of("undisturbed", run.get("id").asString()), runs.findValuesAsString("id"));
     assertEquals(run.get("violations"), runs.get(1).get("violations"));
   }
 
@@ -112,7 +112,8 @@ final class RehearseCommandTest {
 
   private static List<String> lines(JsonNode entries) {
     return entries.valueStream().filter(entry -> entry.hasNonNull("at"))
-        .map(entry -> entry.at("/at/file").asText() + ":" + entry.at("/at/line").asInt()).distinct().sorted().toList();
+        .map(entry -> entry.at("/at/file").asString() + ":" + entry.at("/at/line").asInt()).distinct().sorted()
+        .toList();
   }
 
   @Test

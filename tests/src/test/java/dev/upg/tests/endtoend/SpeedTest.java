@@ -3,7 +3,6 @@ package dev.upg.tests.endtoend;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.clusters.openmldb.OpenmldbLayout;
 import dev.upg.clusters.openmldb.OpenmldbPractice;
 import dev.upg.inventory.InventoryReader;
@@ -30,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** What makes a cluster or an operator wait, counted in work and not in time. */
 final class SpeedTest {
@@ -79,11 +79,11 @@ final class SpeedTest {
       var report = new ObjectMapper().readTree(session.run("report", "--format", "json", "--out", "-").out());
       var steps = new HashMap<String, Instant>();
       report.path("steps")
-          .forEach(step -> steps.put(step.path("title").asText(), Instant.parse(step.path("start").asText())));
+          .forEach(step -> steps.put(step.path("title").asString(), Instant.parse(step.path("start").asString())));
       var periods = report.findValues("outOfService");
       assertEquals(List.of(1), periods.stream().map(list -> list.size()).toList());
-      var start = Instant.parse(periods.getFirst().get(0).path("start").asText());
-      var end = Instant.parse(periods.getFirst().get(0).path("end").asText());
+      var start = Instant.parse(periods.getFirst().get(0).path("start").asString());
+      var end = Instant.parse(periods.getFirst().get(0).path("end").asString());
       assertTrue(start.isAfter(steps.get("downgrade the secondaries"))
           && start.isBefore(steps.get("close and flush the replicas"))
           && end.isAfter(steps.get("wait for all partitions")), start + " to " + end + " in " + steps);

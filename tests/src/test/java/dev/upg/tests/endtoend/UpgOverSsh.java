@@ -2,7 +2,6 @@ package dev.upg.tests.endtoend;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.practice.PracticeCluster;
 import dev.upg.practice.PracticePlan;
 import dev.upg.tests.check.Programs;
@@ -18,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.ObjectMapper;
 
 /** Real upg processes that work on a practice cluster over SSH. The cluster belongs to the test, so it outlives them. */
 final class UpgOverSsh {
@@ -96,12 +96,12 @@ final class UpgOverSsh {
     try (var upg = launch(Stream.concat(arguments.stream(), Stream.of("--format", "json")).toList())) {
       for (var line = upg.readLine(); line.isPresent(); line = upg.readLine()) {
         var event = JSON.readTree(line.filter(text -> text.startsWith("{")).orElse("{}"));
-        var kind = event.path("event").asText();
-        if (kind.equals("step-started") && title.matcher(event.path("title").asText()).find()) {
-          nodes.add(event.path("node").asText());
+        var kind = event.path("event").asString();
+        if (kind.equals("step-started") && title.matcher(event.path("title").asString()).find()) {
+          nodes.add(event.path("node").asString());
         } else if (event.path("changes").asBoolean() && nodes.size() >= nodeCount) {
-          changes.add(event.path("id").asText());
-        } else if (kind.equals("command-ended") && changes.contains(event.path("id").asText())) {
+          changes.add(event.path("id").asString());
+        } else if (kind.equals("command-ended") && changes.contains(event.path("id").asString())) {
           assertEquals(128 + 9, upg.signal("KILL").end());
           return "killed after " + event + "\n";
         }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Seed;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.PracticeCluster;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.ObjectMapper;
 
 /** An upgrade with hooks and a file, whose new version doesn't start on one server. The operator types the screen's rollback. */
 record WayBack(PracticeCluster cluster, Path playbook, Path folder, Upg upg) {

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Golden;
 import dev.upg.Seed;
 import dev.upg.Thorough;
@@ -26,6 +24,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Lints every mutant, and rehearses those that {@code -Dmutants=REGEX} selects. See tests/mutants.md. */
 @Thorough
@@ -54,8 +54,8 @@ final class MutantsTest {
     var harmful = harmful(mutants);
     var findings = lint(harmful.stream().map(mutant -> file(mutant).toString()).toList());
     var survivors = harmful.stream()
-        .filter(mutant -> findings.stream().noneMatch(finding -> finding.path("file").asText().endsWith(mutant.file())
-            && finding.get("code").asText().matches(mutant.operator().codes)))
+        .filter(mutant -> findings.stream().noneMatch(finding -> finding.path("file").asString().endsWith(mutant.file())
+            && finding.get("code").asString().matches(mutant.operator().codes)))
         .toList();
     var report = new StringBuilder();
     for (var operator : Operator.values()) {
@@ -87,7 +87,7 @@ final class MutantsTest {
   /** The errors and warnings of the default profile. */
   private static List<JsonNode> lint(List<String> files) throws IOException {
     return upg(List.of("lint"), files).get("diagnostics").valueStream()
-        .filter(finding -> finding.get("severity").asText().matches("error|warning")).toList();
+        .filter(finding -> finding.get("severity").asString().matches("error|warning")).toList();
   }
 
   /** Uses the cluster and parameters of {@code rehearsals.txt}, but not its {@code --limit}, which hides mistakes. */
@@ -104,7 +104,8 @@ final class MutantsTest {
     var options = line.arguments(names);
     var result = upg(List.of("rehearse", file(mutant).toString()), options);
     if (result.get("violations").isEmpty()) {
-      return "missed in " + result.get("runs").findValuesAsText("id") + ", with the warnings " + result.get("warnings");
+      return "missed in " + result.get("runs").findValuesAsString("id") + ", with the warnings "
+          + result.get("warnings");
     }
     var violation = result.get("violations").get(0);
     // With --list, only the undisturbed run takes place.

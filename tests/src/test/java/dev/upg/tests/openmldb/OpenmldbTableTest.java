@@ -2,7 +2,6 @@ package dev.upg.tests.openmldb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.cases.CaseFile;
 import dev.upg.cases.CaseFile.Exchange;
 import dev.upg.cases.CaseFile.Line;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import tools.jackson.databind.ObjectMapper;
 
 /** Module {@code openmldb} against the samples: one {@code .case} file for each function and state. */
 public class OpenmldbTableTest {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Executable;
 import dev.upg.Thorough;
 import dev.upg.language.library.Library;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import tools.jackson.databind.ObjectMapper;
 
 /** `.package/build`, in a copy of the tree without its build output. */
 @Thorough
@@ -145,8 +145,8 @@ class InstallTest {
     var none = new Shell(folder, Map.of("PATH", folder.resolve("empty").toString()))
         .run(List.of("/bin/sh", moved.toString(), "version"));
     assertEquals(2, none.code(), none.output());
-    assertTrue(none.output().startsWith("upg: no Java of version 21 or newer found"), none.output());
-    assertTrue(none.output().contains("openjdk-21-jre-headless"), none.output());
+    assertTrue(none.output().startsWith("upg: no Java of version 25 or newer found"), none.output());
+    assertTrue(none.output().contains("openjdk-25-jre-headless"), none.output());
   }
 
   @Test
@@ -231,7 +231,8 @@ class InstallTest {
     var notices = Files.readString(bundled.resolve("share/doc/upg/THIRD-PARTY-NOTICES")).replace(':', '-');
     var listed = new ObjectMapper().readTree(bundled.resolve("share/doc/upg/sbom.cdx.json").toFile()).path("components")
         .valueStream()
-        .map(one -> one.path("name").asText() + "-" + one.path("version").asText()).collect(Collectors.joining(" "));
+        .map(one -> one.path("name").asString() + "-" + one.path("version").asString())
+        .collect(Collectors.joining(" "));
     var jars = Files.readAllLines(bundled.resolve("lib/upg/libraries")).stream().filter(jar -> !jar.startsWith("upg"))
         .map(jar -> jar.replace(".jar", ""));
     assertEquals(List.of(),
@@ -281,7 +282,7 @@ class InstallTest {
     server.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
     try (var editor = new Client(server)) {
       editor.initialize(shell.folder());
-      assertEquals("UPG2001", editor.edit(own, "playbook \"Own\"\nsay hello\n").at("/0/code").asText());
+      assertEquals("UPG2001", editor.edit(own, "playbook \"Own\"\nsay hello\n").at("/0/code").asString());
       // An editor that crashes must not leave the server running.
       editor.process().getOutputStream().close();
       assertEquals(1, editor.process().waitFor());

@@ -1,6 +1,5 @@
 package dev.upg.clusters.openmldb.http;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.upg.clusters.openmldb.client.SqlViews;
 import dev.upg.clusters.openmldb.model.Component;
 import dev.upg.clusters.openmldb.model.Refused;
@@ -19,7 +18,7 @@ final class ApiserverPages extends Pages {
   }
 
   @Override
-  Reply method(String name, Call call) throws Refused, JsonProcessingException {
+  Reply method(String name, Call call) throws Refused {
     var parts = name.split("/");
     if (call.method().equals("POST") && name.equals("refresh")) {
       return Reply.ok();
@@ -41,12 +40,12 @@ final class ApiserverPages extends Pages {
     };
   }
 
-  private Reply sql(String db, Call call) throws JsonProcessingException {
+  private Reply sql(String db, Call call) {
     var body = call.json();
-    if (!MODES.contains(body.path("mode").asText())) {
-      return Reply.code(-1, "Invalid mode " + body.path("mode").asText());
+    if (!MODES.contains(body.path("mode").asString())) {
+      return Reply.code(-1, "Invalid mode " + body.path("mode").asString());
     }
-    var sql = body.path("sql").asText();
+    var sql = body.path("sql").asString();
     var found = new SqlViews(model, cluster.zone()).run(sql, db, component.version());
     if (found.isEmpty()) {
       return Reply.code(-1, "the practice cluster doesn't know: " + sql);

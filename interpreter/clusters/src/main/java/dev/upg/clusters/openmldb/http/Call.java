@@ -1,8 +1,7 @@
 package dev.upg.clusters.openmldb.http;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * What came over HTTP.
@@ -17,7 +16,7 @@ record Call(String method, String path, String query, boolean authorized, String
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** The body as JSON; nothing is an empty object. */
-  JsonNode json() throws JsonProcessingException {
+  JsonNode json() {
     return body.isBlank() ? JSON.createObjectNode() : JSON.readTree(body);
   }
 }

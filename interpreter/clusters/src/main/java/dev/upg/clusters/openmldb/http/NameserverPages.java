@@ -1,8 +1,5 @@
 package dev.upg.clusters.openmldb.http;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.clusters.openmldb.model.Component;
 import dev.upg.clusters.openmldb.model.Op;
 import dev.upg.clusters.openmldb.model.Refused;
@@ -12,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Calls of a nameserver. A standby refuses them all. */
 final class NameserverPages extends Pages {
@@ -20,7 +19,7 @@ final class NameserverPages extends Pages {
   }
 
   @Override
-  Reply method(String name, Call call) throws Refused, JsonProcessingException {
+  Reply method(String name, Call call) throws Refused {
     if (!model.leader().equals(Optional.of(component))) {
       if (name.equals("ConfGet")) {
         return Reply.json(
@@ -54,8 +53,8 @@ final class NameserverPages extends Pages {
   /** Without a database and without {@code show_all} nothing matches. */
   private Reply tables(JsonNode body) {
     boolean all = body.path("show_all").asBoolean();
-    var found = model.tables().stream().filter(table -> all || table.db().equals(body.path("db").asText()))
-        .filter(table -> !body.has("name") || table.name().equals(body.path("name").asText())).map(TableJson::of)
+    var found = model.tables().stream().filter(table -> all || table.db().equals(body.path("db").asString()))
+        .filter(table -> !body.has("name") || table.name().equals(body.path("name").asString())).map(TableJson::of)
         .toList();
     return found.isEmpty() ? Reply.ok() : okAfter("table_info", found);
   }
@@ -68,8 +67,8 @@ final class NameserverPages extends Pages {
   private boolean matches(Op op, JsonNode body) {
     boolean byId = body.has("op_id") && component.version().isAtLeast("0.8.1");
     return (!byId || op.id() == body.path("op_id").asInt())
-        && (!body.has("db") || op.table().db().equals(body.path("db").asText()))
-        && (!body.has("name") || op.table().name().equals(body.path("name").asText()))
+        && (!body.has("db") || op.table().db().equals(body.path("db").asString()))
+        && (!body.has("name") || op.table().name().equals(body.path("name").asString()))
         && (!body.has("pid") || op.partition().id().pid() == body.path("pid").asInt());
   }
 
@@ -83,15 +82,15 @@ final class NameserverPages extends Pages {
 
   private Reply change(String name, JsonNode body) throws Refused {
     var calls = model.calls();
-    var db = body.path("db").asText();
-    var table = body.path("name").asText();
+    var db = body.path("db").asString();
+    var table = body.path("name").asString();
     int pid = body.path("pid").asInt();
-    var endpoint = body.path("endpoint").asText();
+    var endpoint = body.path("endpoint").asString();
     switch (name) {
-      case "ConfSet" -> calls.set(body.path("conf").path("key").asText(), body.path("conf").path("value").asText());
+      case "ConfSet" -> calls.set(body.path("conf").path("key").asString(), body.path("conf").path("value").asString());
       case "ChangeLeader" -> {
         if (body.has("candidate_leader")) {
-          calls.changeLeader(db, table, pid, body.path("candidate_leader").asText());
+          calls.changeLeader(db, table, pid, body.path("candidate_leader").asString());
         } else {
           calls.changeLeader(db, table, pid);
         }

@@ -1,10 +1,10 @@
 package dev.upg.clusters.openmldb.http;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.upg.clusters.openmldb.model.Component;
 import dev.upg.clusters.openmldb.model.OpenmldbModel;
 import dev.upg.clusters.openmldb.model.Refused;
 import dev.upg.clusters.openmldb.model.Role;
+import tools.jackson.core.JacksonException;
 
 /** The pages of one component. */
 abstract class Pages {
@@ -45,7 +45,7 @@ abstract class Pages {
         return page(call);
       } catch (Refused e) {
         return Reply.code(e.code(), e.getMessage());
-      } catch (JsonProcessingException e) {
+      } catch (JacksonException e) {
         return Reply.failed(400, "[" + component.endpoint() + "][E1003]Fail to parse http body as json: "
             + e.getOriginalMessage());
       }
@@ -53,7 +53,7 @@ abstract class Pages {
   }
 
   /** The pages of every brpc server in C++; calls have names that begin with a capital. */
-  Reply page(Call call) throws Refused, JsonProcessingException {
+  Reply page(Call call) throws Refused {
     return switch (call.path()) {
       case "/health" -> Reply.text("OK");
       case "/version" -> Reply.text(component.version().toString());
@@ -71,7 +71,7 @@ abstract class Pages {
     };
   }
 
-  abstract Reply method(String name, Call call) throws Refused, JsonProcessingException;
+  abstract Reply method(String name, Call call) throws Refused;
 
   Reply unknown(String path) {
     return Reply.failed(404, "[" + component.endpoint() + "][E1002]Fail to find method on `" + path + "'");

@@ -1,7 +1,7 @@
 package dev.upg.clusters.openmldb.http;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What goes back. Neither {@link #CUT} nor {@link #SILENCE} is an answer at all. */
 record Reply(int status, String type, String body) {

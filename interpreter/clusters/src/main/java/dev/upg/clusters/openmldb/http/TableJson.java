@@ -1,10 +1,10 @@
 package dev.upg.clusters.openmldb.http;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.clusters.openmldb.model.Partition;
 import dev.upg.clusters.openmldb.model.Table;
 import java.util.List;
 import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A table of {@code ShowTable}, with the fields that a real 0.8.5 sends: those that were never set are left out. All have the same two

@@ -1,14 +1,13 @@
 package dev.upg.clusters.openmldb.http;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.clusters.openmldb.model.Component;
 import dev.upg.clusters.openmldb.model.Copy;
 import dev.upg.clusters.openmldb.model.PartitionId;
 import dev.upg.clusters.openmldb.model.Refused;
 import dev.upg.clusters.openmldb.model.Tablet;
 import java.util.OptionalLong;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Calls of a tablet. */
 final class TabletPages extends Pages {
@@ -17,7 +16,7 @@ final class TabletPages extends Pages {
   }
 
   @Override
-  Reply method(String name, Call call) throws Refused, JsonProcessingException {
+  Reply method(String name, Call call) throws Refused {
     var body = call.json();
     var tablet = model.tablet(component.endpoint()).orElseThrow();
     return switch (name) {
@@ -41,7 +40,7 @@ final class TabletPages extends Pages {
       case "LoadTable" -> {
         var meta = body.path("table_meta");
         model.loadTable(component.endpoint(), idIn(meta),
-            !meta.path("mode").asText().equals("kTableFollower"),
+            !meta.path("mode").asString().equals("kTableFollower"),
             meta.has("term") ? OptionalLong.of(meta.path("term").asLong()) : OptionalLong.empty());
         yield Reply.ok();
       }

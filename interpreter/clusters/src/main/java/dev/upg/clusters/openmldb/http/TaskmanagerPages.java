@@ -1,6 +1,5 @@
 package dev.upg.clusters.openmldb.http;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.upg.clusters.openmldb.model.Component;
 import dev.upg.clusters.openmldb.model.Refused;
 import java.time.Duration;
@@ -17,7 +16,7 @@ final class TaskmanagerPages extends Pages {
   }
 
   @Override
-  Reply page(Call call) throws Refused, JsonProcessingException {
+  Reply page(Call call) throws Refused {
     if (call.path().equals("/") || call.path().equals("/status")) {
       return Reply.html(status());
     }
@@ -33,7 +32,7 @@ final class TaskmanagerPages extends Pages {
   }
 
   @Override
-  Reply method(String name, Call call) throws JsonProcessingException {
+  Reply method(String name, Call call) {
     return switch (name) {
       case "GetVersion" -> new Reply(200, "application/json", """
           {
@@ -45,7 +44,7 @@ final class TaskmanagerPages extends Pages {
     };
   }
 
-  private String jobs(Call call) throws JsonProcessingException {
+  private String jobs(Call call) {
     var now = model.now();
     boolean unfinished = call.json().path("unfinished").asBoolean();
     return model.job().filter(job -> !unfinished || job.end().isAfter(now)).map(job -> """

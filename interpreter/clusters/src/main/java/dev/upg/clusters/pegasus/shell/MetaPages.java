@@ -1,12 +1,12 @@
 package dev.upg.clusters.pegasus.shell;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.upg.clusters.pegasus.model.MetaServer;
 import dev.upg.clusters.pegasus.model.PegasusModel;
 import dev.upg.clusters.pegasus.model.ReplicaServer;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.lang3.StringUtils;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * The HTTP pages of a running meta server. As seen on 2.4.0 and 2.5.0, a standby doesn't redirect: it lists nothing, and dies of {@code /meta/cluster}.

@@ -1,23 +1,23 @@
 package dev.upg.clusters.pegasus.shell;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** JSON as the shells print it. A server's reply that is JSON itself becomes part of it, with its keys sorted; any other is a string. */
 final class ReplyJson {
   /** Numbers keep their digits. */
   private static final JsonMapper JSON = JsonMapper.builder()
-      .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-      .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
+      .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+      .enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
       .build();
   private static final Separators SEPARATORS = Separators.createDefaultInstance()
-      .withObjectFieldValueSpacing(Separators.Spacing.AFTER).withObjectEmptySeparator("").withArrayEmptySeparator("");
+      .withObjectNameValueSpacing(Separators.Spacing.AFTER).withObjectEmptySeparator("").withArrayEmptySeparator("");
 
   private ReplyJson() {}
 
@@ -25,7 +25,7 @@ final class ReplyJson {
   static Object value(String text) {
     try {
       return JSON.readValue(text, JsonNode.class);
-    } catch (JsonProcessingException notJson) {
+    } catch (JacksonException notJson) {
       return text;
     }
   }
@@ -38,10 +38,6 @@ final class ReplyJson {
   static String print(Object value, String indent) {
     var lines = new DefaultIndenter(indent, "\n");
     var printer = new DefaultPrettyPrinter(SEPARATORS).withObjectIndenter(lines).withArrayIndenter(lines);
-    try {
-      return JSON.writer(printer).writeValueAsString(value);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e);
-    }
+    return JSON.writer().with(printer).writeValueAsString(value);
   }
 }

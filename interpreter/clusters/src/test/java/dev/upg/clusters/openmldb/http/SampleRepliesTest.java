@@ -4,9 +4,6 @@ import static dev.upg.clusters.openmldb.SampleCluster.sample;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.clusters.openmldb.SampleCluster;
 import dev.upg.clusters.openmldb.model.OpStatus;
 import dev.upg.clusters.openmldb.model.OpType;
@@ -16,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What the ports answer against the samples, byte by byte. */
 class SampleRepliesTest {
@@ -66,21 +65,20 @@ class SampleRepliesTest {
       found.add(path + node.properties().stream().map(Map.Entry::getKey).toList());
       node.properties().forEach(field -> shapes(field.getValue(), path + "." + field.getKey(), found));
     }
-    node.elements().forEachRemaining(one -> {
+    node.forEach(one -> {
       if (node.isArray()) {
         shapes(one, path, found);
       }
     });
   }
 
-  private static Set<String> shapes(String body) throws JsonProcessingException {
+  private static Set<String> shapes(String body) {
     var found = new TreeSet<String>();
     shapes(new ObjectMapper().readTree(body), "", found);
     return found;
   }
 
-  private void hasFieldsOf(Set<String> real, String component, String path, String body)
-      throws JsonProcessingException {
+  private void hasFieldsOf(Set<String> real, String component, String path, String body) {
     var unknown = shapes(ask(component, post(path, body)).body());
     unknown.removeAll(real);
     assertEquals(Set.of(), unknown, "a real server never sent these");
