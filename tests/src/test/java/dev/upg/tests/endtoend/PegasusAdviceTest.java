@@ -92,8 +92,8 @@ final class PegasusAdviceTest extends PegasusAdvice {
     Files.delete(cluster.home(NODE).resolve(".packages"));
     cluster.start(NODE);
     cluster.awaitHealthy();
-    var failed = fails(cluster.session(folder).run("resume"), "is running again");
-    succeeds(follow(failed, "not replaced. Run"));
+    var resumed = succeeds(cluster.session(folder).run("resume"));
+    assertTrue(resumed.contains("stopping it again"), resumed);
     assertUpgraded(NODE);
     assertEquals(List.of(), List.copyOf(cluster.now().stoppedWithReplicas()));
   }
