@@ -8,7 +8,7 @@ variables:
   jmx_port: $JMX_PORT
   start_command: $PRACTICE/start
 environment:
-  # The scripts use the `java` on PATH. This machine's JAVA_HOME may name the newer JDK that upg runs on.
+  # The scripts use the `java` that `install` puts on PATH. This machine's JAVA_HOME may name the newer JDK that upg runs on.
   JAVA_HOME: ""
 parameters:
   version: $TO
@@ -20,7 +20,7 @@ software:
   5.0.2: { maven: ["org.apache.cassandra:cassandra-all:5.0.2"] }
   5.0.3: { maven: ["org.apache.cassandra:cassandra-all:5.0.3"] }
 needs:
-  openjdk-17-jdk-headless: javac -version | grep -Eq '^javac (11|17)\b'
+  openjdk-17-jdk-headless: for javac in javac /usr/lib/jvm/*/bin/javac; do "$javac" -version; done | grep -Eq '^javac (11|17)\b'
   bash: command -v bash
   python3: command -v python3
 timeout: 10m
