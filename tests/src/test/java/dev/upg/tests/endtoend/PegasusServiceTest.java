@@ -118,11 +118,11 @@ final class PegasusServiceTest extends PegasusAdvice {
   }
 
   @Test
-  void aCollectorThatCameBackBeforeTheSwapIsNotUpgraded() throws IOException {
+  void aCollectorThatCameBackBeforeTheSwapIsStoppedAgain() throws IOException {
     cluster = new Upgrade(Upgrade.playbook("collector.upg"), PracticeShape.USUAL);
     var run = cluster.run(Map.of(), startsBefore("swap the old version", "collector-1"));
-    assertTrue(run.failure().title().startsWith("collector-1 is running, but not version 2.5.0"), run::toString);
-    assertEquals(Outcome.SUCCEEDED, cluster.run(Map.of()).outcome());
+    assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
+    assertEquals(3, cluster.now().node("collector-1").starts());
     assertUpgraded("collector-1");
   }
 
