@@ -207,6 +207,15 @@ class DolphindbProtocolTest {
     }
   }
 
+  @Test
+  void anOfflineRollbackHonorsOrRefusesEachFieldOfItsPace() throws Exception {
+    try (var upgrade = new DolphindbUpgrade("never-starts=HActl43")) {
+      assertFails(upgrade.run("upgrade.upg", Map.of(), "host-1"), "exited after it was started");
+      assertFails(upgrade.rollBackOffline("2.00.7.4", Map.of("soak", "1m")), "stops all hosts at once: omit `soak`");
+      assertFails(upgrade.rollBackOffline("2.00.7.4", Map.of("room", "900TiB")), "[no-room]");
+    }
+  }
+
   private static void assertDueForPlugins(String playbook, List<String> hosts, String config) throws IOException {
     try (var upgrade = DolphindbUpgrade.recent(hosts.size())) {
       for (var host : hosts) {

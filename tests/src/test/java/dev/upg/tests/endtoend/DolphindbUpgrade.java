@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,8 +70,14 @@ final class DolphindbUpgrade implements AutoCloseable {
   }
 
   Upgrade.Result rollBackOffline(String version) throws IOException {
-    return Upgrade.run(cluster, clock, PLAYBOOKS.resolve("offline-rollback.upg"), Map.of("version", version),
-        event -> false, question -> true);
+    return rollBackOffline(version, Map.of());
+  }
+
+  Upgrade.Result rollBackOffline(String version, Map<String, Object> others) throws IOException {
+    var settings = new HashMap<>(others);
+    settings.put("version", version);
+    return Upgrade.run(cluster, clock, PLAYBOOKS.resolve("offline-rollback.upg"), settings, event -> false,
+        question -> true);
   }
 
   /** A copy of upgrade.upg without the step of this title. */

@@ -31,15 +31,11 @@ class SharedParametersTest {
       .collect(Collectors.toMap(one -> "service." + one.name().text(), Declaration.RecordDeclaration.class::cast));
   private static final Map<String, CheckedProgram> JOBS = jobs();
 
-  /**
-   * DolphinDB restores its own backups, so it has no use for the archives that {@code upg rollback} names in {@code undoes}. Its offline rollback
-   * changes all hosts at once, and keeps the parameters that 0.4.0 accepted.
-   */
+  /** DolphinDB restores its own backups, so it has no use for the archives that {@code upg rollback} names in {@code undoes}. */
   @Test
   void aJobUsesEveryFieldThatItAccepts() {
     var exempt = Map.of("dolphindb/rollback.upg", List.of("undoes"), "dolphindb/single-node-rollback.upg",
-        List.of("undoes"), "dolphindb/offline-rollback.upg",
-        List.of("expected_changes", "pause_between", "restart_dependents", "room", "soak"));
+        List.of("undoes"));
     assertEquals(exempt, inEachJob(SharedParametersTest::ignored));
   }
 
