@@ -52,13 +52,16 @@ final class MeddledCluster implements AutoCloseable {
   private String screen = "";
 
   MeddledCluster(String database, Clock clock, Path folder) throws IOException {
+    this(database, new PracticeOptions(clock, List.of(), PracticeShape.USUAL), folder);
+  }
+
+  MeddledCluster(String database, PracticeOptions options, Path folder) throws IOException {
     this.playbook = Programs.ROOT.resolve("playbooks/" + database + "/upgrade.upg");
     this.folder = folder;
-    this.clock = clock;
+    this.clock = options.clock();
     Files.writeString(folder.resolve("command"), COMMAND);
     Files.writeString(folder.resolve("live"), "");
-    cluster = UpgOverSsh.start(new Rehearsal(playbook.toString(), Map.of()).database()
-        .plan(new PracticeOptions(clock, List.of(), PracticeShape.USUAL)));
+    cluster = UpgOverSsh.start(new Rehearsal(playbook.toString(), Map.of()).database().plan(options));
     control = cluster.control();
     before = control.state();
   }

@@ -4,8 +4,12 @@ import static dev.upg.tests.endtoend.MeddledCluster.FAILED;
 import static dev.upg.tests.endtoend.MeddledCluster.REFUSED;
 
 import dev.upg.Thorough;
+import dev.upg.practice.PracticeOptions;
+import dev.upg.practice.PracticeShape;
 import dev.upg.run.clock.Clock;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -42,6 +46,17 @@ final class RealMeddlingTest {
       cluster.assertRunsOld("etcd-2");
       cluster.start("etcd-3");
       cluster.follow("resume", 0);
+      cluster.assertUndone();
+    }
+  }
+
+  @Test
+  void aRollbackReturnsASentinelThatTheNewVersionCannotStart() throws Exception {
+    var patch = new PracticeShape(Optional.of("8.6.1"), Optional.of("8.6.2"), Optional.empty(), Optional.empty());
+    var options = new PracticeOptions(Clock.system(), List.of("sentinel-never-starts=redis-2"), patch);
+    try (var cluster = new MeddledCluster("redis", options, folder)) {
+      cluster.failUpgrade("redis-2");
+      cluster.follow("rollback", 0, "start the Sentinel, which is down");
       cluster.assertUndone();
     }
   }
