@@ -11,6 +11,9 @@ import java.util.function.Function;
 public interface PracticeFolders {
   String FILE = "cluster.yml";
 
+  /** For a database that has a model: the real servers, in the {@code practice} directory of its ready-made playbooks. */
+  String REAL = "real.yml";
+
   /** Whether the path is a file that stands in for {@link #FILE}: another cluster that uses the scripts next to it. */
   static boolean isShape(Path path) {
     return Files.isRegularFile(path) && path.toString().matches(".*\\.ya?ml");

@@ -2,6 +2,7 @@ package dev.upg.practice;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a practice cluster is made of, in the words of the command line; empty: as is usual for the database.
@@ -24,6 +25,12 @@ public record PracticeShape(Optional<String> from, Optional<String> to, Optional
   /** For any playbook. */
   public PracticeShape(Optional<String> from, Optional<String> to, Optional<String> tools, Optional<Integer> nodes) {
     this(from, to, tools, nodes, Map.of());
+  }
+
+  /** Whether a version is given as a file, which no model can run. */
+  public boolean namesArchive() {
+    return Stream.of(from, to).flatMap(Optional::stream)
+        .anyMatch(name -> name.matches("(?i).*(/.*|\\.(tar(\\.\\w+)?|tgz|zip))"));
   }
 
   /** The same for a playbook with these groups. */

@@ -7,6 +7,7 @@ import dev.upg.cli.terminal.Environment;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.language.source.FileErrors;
 import dev.upg.language.source.Resources;
+import dev.upg.practice.PracticeFolders;
 import dev.upg.transport.host.ShellQuote;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -142,7 +143,7 @@ final class NewCommand extends Subcommand {
           Preview it:  upg plan %1$s -i %3$s
 
           First put your servers in the inventory. The playbook's parameters are at its top.
-          Manual: %4$s""".formatted(words, Files.exists(practice) ? " " + ShellQuote.word(practice.toString()) : "",
+          Manual: %4$s""".formatted(words, Files.exists(practice.resolve(PracticeFolders.FILE)) ? " " + ShellQuote.word(practice.toString()) : "",
           ShellQuote.word(inventory.toString()), practice.resolveSibling("README.md")));
       return Exit.FINE;
     }

@@ -29,13 +29,13 @@ public final class PracticeArguments {
   @Option(names = "--fault", paramLabel = "FAULT", description = "With --practice: inject a fault, such as never-starts=replica-3; `--fault list` lists them.")
   private List<String> faults = List.of();
 
-  @Option(names = "--practice-from", paramLabel = "VERSION", description = "With --practice: the version to start with, or a vendor's archive file.")
+  @Option(names = "--practice-from", paramLabel = "VERSION", description = "With --practice: the version to start with, or a vendor's archive file. Archives start real Pegasus and OpenMLDB servers.")
   private Optional<String> from = Optional.empty();
 
   @Option(names = "--practice-to", paramLabel = "VERSION", description = "With --practice: the version to upgrade to, or a vendor's archive file.")
   private Optional<String> to = Optional.empty();
 
-  @Option(names = "--practice-tools", paramLabel = "VERSION", description = "In a simulation: the version of the admin tools (default: --practice-from).")
+  @Option(names = "--practice-tools", paramLabel = "VERSION", description = "For Pegasus: the version or the archive of the admin tools (default: that of --practice-from).")
   private Optional<String> tools = Optional.empty();
 
   @Option(names = "--practice-nodes", paramLabel = "N", description = "In a simulation: the number of data servers.")
@@ -71,10 +71,10 @@ public final class PracticeArguments {
   }
 
   Optional<Practice> practice(Path playbook, Optional<Double> speed, Environment environment) {
-    var simulationOption = speed.map(value -> "--speed").or(() -> tools.map(value -> "--practice-tools"))
-        .or(() -> nodes.map(value -> "--practice-nodes"));
+    var simulationOption = speed.map(value -> "--speed").or(() -> nodes.map(value -> "--practice-nodes"));
     if (practice.equalsIgnoreCase(OFF)) {
-      var option = simulationOption.or(() -> faults.stream().findFirst().map(value -> "--fault"))
+      var option = simulationOption.or(() -> tools.map(value -> "--practice-tools"))
+          .or(() -> faults.stream().findFirst().map(value -> "--fault"))
           .or(() -> from.map(value -> "--practice-from")).or(() -> to.map(value -> "--practice-to"))
           .or(() -> local.map(value -> "--practice-local"));
       if (option.isPresent()) {
@@ -92,14 +92,18 @@ public final class PracticeArguments {
       throw new InvalidArguments(
           "`" + simulationOption.get() + "` only applies to simulations; `" + folder.get() + "` runs real servers");
     }
+    var shape = new PracticeShape(from, to, tools, nodes);
+    if (shape.namesArchive() && simulationOption.isPresent()) {
+      throw new InvalidArguments(
+          "`" + simulationOption.get() + "` only applies to simulations; archives are for real servers");
+    }
     if (!(speed.orElse(1.0) > 0 && speed.orElse(1.0) <= 1000)) {
       throw new InvalidArguments("`--speed` must be greater than 0 and at most 1000");
     }
     if (local.isPresent() && !Files.isDirectory(environment.resolve(local.get()))) {
       throw new InvalidArguments("`--practice-local` needs a directory, and `" + local.get() + "` isn't one");
     }
-    return Optional.of(new Practice(folder, speed, faults, new PracticeShape(from, to, tools, nodes),
-        local.map(environment::resolve)));
+    return Optional.of(new Practice(folder, speed, faults, shape, local.map(environment::resolve)));
   }
 
   /** {@code rollback.yml} takes the place of {@code cluster.yml} for {@code rollback.upg}. */

@@ -42,14 +42,14 @@ public record RunOptions(Path playbook, List<Path> inventories, Map<String, List
       boolean asksSudoPassword, boolean readsAnsibleConfig) {}
 
   /**
-   * @param folder describes a cluster of real servers; empty for a built-in simulation
+   * @param folder describes a cluster of real servers; empty for a built-in simulation, or for the servers of the archives in {@code shape}
    * @param speed how many times faster than real time a simulation runs; empty to skip waits
    * @param local where {@code this_machine()} runs commands; empty if it must not be used
    */
   public record Practice(Optional<Path> folder, Optional<Double> speed, List<String> faults, PracticeShape shape,
       Optional<Path> local) {
     public boolean isSimulated() {
-      return folder.isEmpty();
+      return folder.isEmpty() && !shape.namesArchive();
     }
   }
 }

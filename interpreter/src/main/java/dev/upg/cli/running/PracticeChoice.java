@@ -1,5 +1,6 @@
 package dev.upg.cli.running;
 
+import dev.upg.cli.files.ReadyMade;
 import dev.upg.cli.options.RunOptions.Practice;
 import dev.upg.cli.terminal.Environment;
 import dev.upg.cli.terminal.Suggestion;
@@ -19,6 +20,7 @@ import dev.upg.run.clock.Clock;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -73,10 +75,23 @@ public record PracticeChoice(PracticeDatabase database, PracticeShape shape, Lis
 
   private static PracticeDatabase database(Practice practice, CheckedProgram program, Environment environment,
       Consumer<String> progress) throws IOException {
+    var context = new PracticeFolders.Context(environment.directory(), environment.variable(), progress);
     if (practice.folder().isPresent()) {
-      return PracticeClusters.in(practice.folder().get(),
-          new PracticeFolders.Context(environment.directory(), environment.variable(), progress));
+      return PracticeClusters.in(practice.folder().get(), context);
     }
+    var model = model(program);
+    if (!practice.shape().namesArchive()) {
+      return model;
+    }
+    var real = ReadyMade.directory()
+        .map(playbooks -> playbooks.resolve(model.name()).resolve("practice").resolve(PracticeFolders.REAL))
+        .filter(Files::exists)
+        .orElseThrow(() -> new PracticeException("`" + model.name() + "` has only a model, which can't run an archive",
+            "Pass versions to `--practice-from` and `--practice-to`."));
+    return PracticeClusters.in(real, context);
+  }
+
+  private static PracticeDatabase model(CheckedProgram program) throws PracticeException {
     var simulated = PracticeClusters.databases();
     return simulated.stream().filter(program.libraryModules()::contains).findFirst().map(PracticeClusters::of)
         .orElseThrow(() -> new PracticeException(Diagnostic

@@ -57,7 +57,7 @@ public record Rehearsal(String playbook, Map<String, List<String>> options) {
     var practice = values("--practice").stream().map(Programs.ROOT::resolve).findFirst()
         .orElse(directory.resolve("practice"));
     try {
-      return Files.exists(practice)
+      return PracticeFolders.isShape(practice) || Files.exists(practice.resolve(PracticeFolders.FILE))
           ? PracticeClusters.in(practice,
               new PracticeFolders.Context(directory, name -> Optional.ofNullable(System.getenv(name)), line -> {}))
           : PracticeClusters.of(directory.getFileName().toString());

@@ -1,11 +1,14 @@
 package dev.upg.tests.endtoend;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.upg.practice.PracticeCluster;
 import dev.upg.practice.PracticePlan;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,6 +28,7 @@ final class UpgOverSsh {
   /** Matches the title of the step that stops a server, in every ready-made playbook. */
   static final String STOP = "stop|shut down|restart";
   private static final Duration LIMIT = Duration.ofMinutes(20);
+  private static final Duration LOG_INTERVAL = Duration.ofMillis(100);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path folder;
@@ -108,6 +113,31 @@ final class UpgOverSsh {
       }
       throw new AssertionError("upg exited before it could be killed in a step `" + title + "`:\n" + upg.seen());
     }
+  }
+
+  /** Something that happens to a cluster, or to the upg that works on it. */
+  @FunctionalInterface
+  interface Disturbance { void strike(UpgProcess upg) throws Exception; }
+
+  /** Runs upg to its end, and disturbs it as soon as its log has a match. It must be the first run in this folder. */
+  Ended disturb(List<String> arguments, Pattern logged, Disturbance disturbance) throws Exception {
+    try (var upg = launch(arguments); var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      var status = threads.submit(upg::end);
+      while (!logged.matcher(log()).find()) {
+        assertFalse(status.isDone(), () -> "upg exited before its log had `" + logged + "`:\n" + upg.seen());
+        Thread.sleep(LOG_INTERVAL);
+      }
+      disturbance.strike(upg);
+      return new Ended(status.get(), upg.seen());
+    }
+  }
+
+  private String log() throws IOException {
+    var runs = folder.resolve(".upg/runs").toFile().listFiles();
+    var log = Stream.ofNullable(runs).flatMap(Stream::of).map(run -> run.toPath().resolve("run.log"))
+        .filter(Files::exists).findFirst();
+    // The last character may be incomplete.
+    return log.isEmpty() ? "" : Files.readString(log.get(), StandardCharsets.ISO_8859_1);
   }
 
   /** JUnit's timeout can't interrupt a read from a pipe. */

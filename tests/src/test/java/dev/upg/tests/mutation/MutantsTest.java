@@ -97,7 +97,7 @@ final class MutantsTest {
         .with("--jobs 1 --points 2 --seed " + Seed.VALUE + " --only " + mutant.operator().disasters)
         .with(System.getProperty("rehearse", ""));
     var practice = Path.of(mutant.playbook()).resolveSibling("practice");
-    if (Files.exists(Programs.ROOT.resolve(practice))) {
+    if (Files.exists(Programs.ROOT.resolve(practice).resolve("cluster.yml"))) {
       line = line.with("--practice " + practice);
     }
     var names = line.options().keySet().stream().filter(name -> !name.equals("--limit")).toList();

@@ -14,12 +14,16 @@ import java.util.stream.Stream;
 /**
  * A checked {@code cluster.yml}.
  *
+ * @param archives whether both versions must be given as the vendor's archives
+ * @param tools how the name of the vendor's tools archive begins, if the cluster needs one
+ * @param downloads other software that the scripts use
  * @param needs for each system package, a command that succeeds if it is installed
  * @param measure for each title, a command; the time during which it fails is reported
  */
 record ClusterFile(String name, Map<String, List<String>> groups, List<String> ports, List<String> hostPorts,
     Map<String, String> environment, Map<String, String> variables, Map<String, String> parameters,
-    Map<String, Release> software, Optional<String> from, Optional<String> to, Map<String, String> needs,
+    Map<String, Release> software, Optional<String> from, Optional<String> to, boolean archives,
+    Optional<String> tools, Map<String, Release.Packages> downloads, Map<String, String> needs,
     Map<String, String> measure, Duration timeout, boolean unprivileged, Rehearsal rehearsal) {
   /** The keys that only {@code upg rehearse} uses. */
   record Rehearsal(boolean model, OptionalInt maxDown, Map<String, String> invariants,
@@ -31,7 +35,8 @@ record ClusterFile(String name, Map<String, List<String>> groups, List<String> p
 
   static ClusterFile of(Setting root) throws PracticeException {
     var top = root.fields("name", "groups", "ports", "host_ports", "environment", "variables", "parameters", "software",
-        "from", "to", "needs", "measure", "timeout", "unprivileged", "model", "max_down", "invariant", "postcondition");
+        "from", "to", "archives", "tools", "downloads", "needs", "measure", "timeout", "unprivileged", "model",
+        "max_down", "invariant", "postcondition");
     for (var key : top.containsKey("software") ? List.of("name", "groups", "from", "to") : List.of("name", "groups")) {
       if (!top.containsKey(key)) {
         throw root.error("`" + key + "` is missing", "required at this level");
@@ -39,9 +44,18 @@ record ClusterFile(String name, Map<String, List<String>> groups, List<String> p
     }
     var ports = list(top, "ports", IDENTIFIER, "a variable name such as CLIENT_PORT");
     var hostPorts = list(top, "host_ports", IDENTIFIER, "a variable name such as JMX_PORT");
-    var software = map(top, "software", NAME, ClusterFile::release);
+    Map<String, Release> software = map(top, "software", NAME, ClusterFile::release);
+    boolean archives = flag(top, "archives");
+    if (archives && !software.isEmpty()) {
+      throw top.get("archives").error("`archives` and `software` exclude each other", "remove one of them");
+    }
+    var tools = text(top, "tools", NAME, "the start of a file name, such as db-tools");
+    if (tools.isPresent() && !archives) {
+      throw top.get("tools").error("`tools` requires `archives: true`", "it is found next to the old version's archive");
+    }
     var known = new TreeSet<>(Variables.OF_HOSTS);
-    known.addAll(software.isEmpty() ? List.of() : Variables.OF_SOFTWARE);
+    known.addAll(software.isEmpty() && !archives ? List.of() : Variables.OF_SOFTWARE);
+    known.addAll(tools.isEmpty() ? List.of() : List.of(Variables.OF_TOOLS));
     known.addAll(ports);
     known.addAll(hostPorts);
     var environment = map(top, "environment", IDENTIFIER, (key, value) -> {
@@ -56,7 +70,8 @@ record ClusterFile(String name, Map<String, List<String>> groups, List<String> p
           return Variables.template(value, known);
         }),
         map(top, "parameters", IDENTIFIER, (key, value) -> Variables.template(value, known)), software,
-        version(top, "from", software), version(top, "to", software),
+        version(top, "from", software), version(top, "to", software), archives, tools,
+        map(top, "downloads", NAME, ClusterFile::release),
         map(top, "needs", "\\w[\\w.+ -]*", (key, value) -> value.text()),
         map(top, "measure", ".+", (key, value) -> value.text()),
         Duration.parse("PT" + text(top, "timeout", "[1-9]\\d{0,4}[smh]", "a duration such as 90s or 5m").orElse("5m")),
@@ -85,7 +100,7 @@ record ClusterFile(String name, Map<String, List<String>> groups, List<String> p
         .filter(word -> word.matches("(?i)true|yes|on")).isPresent();
   }
 
-  private static Release release(String name, Setting setting) throws PracticeException {
+  private static Release.Packages release(String name, Setting setting) throws PracticeException {
     var fields = setting.isEmptyMapping()
         ? Map.<String, Setting>of()
         : setting.fields("maven", "conda", "apt", "debian");

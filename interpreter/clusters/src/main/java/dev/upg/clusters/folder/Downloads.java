@@ -22,15 +22,20 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
 /** The download cache. The registries' clients verify what they fetch; a list of checksums, written last, detects incomplete or changed entries. */
-record Downloads(Workspace workspace, PracticeFolders.Context context, String database) {
+record Downloads(Workspace workspace, PracticeFolders.Context context) {
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
   boolean has(Release.Packages release) {
     return Files.isDirectory(entry(release)) && Files.exists(list(entry(release)));
   }
 
-  /** Returns a directory with a subdirectory for each registry. */
-  Path fetch(Release.Packages release) throws IOException {
+  /**
+   * Returns a directory with a subdirectory for each registry.
+   *
+   * @param title what messages call it
+   * @param alternative what to do if the download fails; may be empty
+   */
+  Path fetch(Release.Packages release, String title, String alternative) throws IOException {
     var entry = entry(release);
     // A file lock only excludes other processes.
     synchronized (Downloads.class) {
@@ -40,7 +45,7 @@ record Downloads(Workspace workspace, PracticeFolders.Context context, String da
           lock.lock();
         }
         if (!has(release) || !Workspace.text(list(entry)).equals(sums(entry))) {
-          download(release, entry);
+          download(release, entry, "Downloading " + title, alternative);
         }
       }
     }
@@ -59,8 +64,7 @@ record Downloads(Workspace workspace, PracticeFolders.Context context, String da
   }
 
   /** Straight into its final place, because a conda environment can't be moved. */
-  private void download(Release.Packages release, Path entry) throws IOException {
-    var what = "Downloading " + database + " " + release.name();
+  private void download(Release.Packages release, Path entry, String what, String alternative) throws IOException {
     if (has(release)) {
       context.progress().accept("Checksum mismatch in " + entry + "; discarding it.");
     }
@@ -74,7 +78,7 @@ record Downloads(Workspace workspace, PracticeFolders.Context context, String da
           .run(Workspace.resource(registry.key(), source.getValue()),
               Files.createTempDirectory(workspace.path(), "download"),
               Map.of("TARGET", entry.resolve(registry.key()).toString(), "SUITE", release.debian().orElse("")), TIMEOUT)
-          .require(what, "Check that `" + registry.client + "` can reach its repositories.\n" + Release.ARCHIVE_HELP);
+          .require(what, ("Check that `" + registry.client + "` can reach its repositories.\n" + alternative).strip());
     }
     Files.writeString(list(entry), sums(entry));
   }

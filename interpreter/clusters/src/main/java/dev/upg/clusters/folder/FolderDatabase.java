@@ -8,8 +8,6 @@ import dev.upg.practice.PracticePlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A practice directory; checks the command line's versions and faults against it. */
 record FolderDatabase(Path path, ClusterFile file, List<PracticeFault> faults, PracticeFolders.Context context)
@@ -24,10 +22,11 @@ record FolderDatabase(Path path, ClusterFile file, List<PracticeFault> faults, P
 
   @Override
   public PracticePlan plan(PracticeOptions options) {
-    var releases = Stream.of(options.shape().from().or(file::from), options.shape().to().or(file::to))
-        .flatMap(Optional::stream).map(this::release).toList();
+    var choice = new ReleaseChoice(file, context.directory(), options.shape());
+    var releases = choice.releases();
+    var tools = choice.tools();
     var chosen = options.faults().stream().map(this::fault).toList();
-    return () -> new ScriptedCluster(this, releases, chosen, options);
+    return () -> new ScriptedCluster(this, releases, tools, chosen, options);
   }
 
   @Override
@@ -37,25 +36,6 @@ record FolderDatabase(Path path, ClusterFile file, List<PracticeFault> faults, P
 
   boolean has(String script) {
     return Files.isRegularFile(path.resolve(script));
-  }
-
-  private Release release(String name) {
-    if (file.software().isEmpty()) {
-      throw new IllegalArgumentException("Can't use `" + name + "`: cluster.yml has no `software`");
-    }
-    if (file.software().containsKey(name)) {
-      return file.software().get(name);
-    }
-    var archive = new Release.Archive(context.directory().resolve(name).toAbsolutePath());
-    if (!Files.isRegularFile(archive.file())) {
-      throw new IllegalArgumentException("`" + name + "` is neither a file nor a version of this practice cluster: "
-          + String.join(", ", file.software().keySet()));
-    }
-    if (!Release.VERSION.matcher(archive.name()).find()) {
-      throw new IllegalArgumentException(
-          "Expected a version in the file name, as in `db-1.2.3.tgz`, found `" + name + "`");
-    }
-    return archive;
   }
 
   private Fault fault(String text) {

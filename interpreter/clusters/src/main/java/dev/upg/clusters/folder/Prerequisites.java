@@ -31,7 +31,7 @@ record Prerequisites(Workspace workspace, ClusterFile file) {
         }
       }
     }
-    if (!clients.isEmpty()) {
+    if (!clients.isEmpty() && !file.software().isEmpty()) {
       help.add(Release.ARCHIVE_HELP);
     }
     if (!packages.isEmpty()) {

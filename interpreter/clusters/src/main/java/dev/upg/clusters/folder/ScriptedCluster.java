@@ -39,8 +39,8 @@ public final class ScriptedCluster implements PracticeCluster {
   private final List<Sampler> samplers = new ArrayList<>();
   private Optional<WriteLedger.Report> writes = Optional.empty();
 
-  ScriptedCluster(FolderDatabase folder, List<Release> releases, List<FolderDatabase.Fault> faults,
-      PracticeOptions options)
+  ScriptedCluster(FolderDatabase folder, List<Release> releases, Optional<Release.Archive> tools,
+      List<FolderDatabase.Fault> faults, PracticeOptions options)
       throws IOException {
     this.folder = folder;
     this.releases = releases;
@@ -50,7 +50,7 @@ public final class ScriptedCluster implements PracticeCluster {
       workspace = parts.keep(new Workspace(new WorkFolder(options.rehearsal() && folder.isModel()), file.unprivileged(),
           folder.context().variable().apply("PATH").orElse("/usr/local/bin:/usr/bin:/bin")));
       workspace.copyScripts(folder.path());
-      var specs = Topology.hosts(file, workspace, new Software(workspace, folder).prepare(releases), parts);
+      var specs = Topology.hosts(file, workspace, new Software(workspace, folder).prepare(releases, tools), parts);
       if (!options.rehearsal()) {
         folder.context().progress().accept("Starting a practice cluster on this machine…");
       }

@@ -5,27 +5,42 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Lays out the old and the new version in the workspace, as the vendor's archives have them. */
 record Software(Workspace workspace, FolderDatabase folder) {
   /**
    * @param releases the old and the new one, or none
-   * @return the values of {@link Variables#OF_SOFTWARE}
+   * @return the values of {@link Variables#OF_SOFTWARE} and {@link Variables#OF_TOOLS}
    */
-  Map<String, String> prepare(List<Release> releases) throws IOException {
+  Map<String, String> prepare(List<Release> releases, Optional<Release.Archive> tools) throws IOException {
     var registries = EnumSet.noneOf(Registry.class);
-    for (var release : releases) {
+    for (var release : Stream.concat(releases.stream(), folder.file().downloads().values().stream()).toList()) {
       if (release instanceof Release.Packages packages && !downloads().has(packages)) {
         registries.addAll(packages.packages().keySet());
       }
     }
     new Prerequisites(workspace, folder.file()).check(registries);
-    if (releases.isEmpty()) {
-      return Map.of();
+    for (var other : folder.file().downloads().values()) {
+      Files.createSymbolicLink(workspace.directory("shared").resolve(other.name()),
+          downloads().fetch(other, other.name(), ""));
     }
+    var variables = new HashMap<String, String>();
+    if (!releases.isEmpty()) {
+      variables.putAll(layOut(releases));
+    }
+    if (tools.isPresent()) {
+      variables.put(Variables.OF_TOOLS, layOut(tools.get(), "tools").toString());
+    }
+    return variables;
+  }
+
+  private Map<String, String> layOut(List<Release> releases) throws IOException {
     var from = layOut(releases.getFirst(), "from");
     var to = layOut(releases.getLast(), "to");
     return Map.of("FROM", releases.getFirst().version(), "TO", releases.getLast().version(), "FROM_DIR",
@@ -35,7 +50,7 @@ record Software(Workspace workspace, FolderDatabase folder) {
   }
 
   private Downloads downloads() {
-    return new Downloads(workspace, folder.context(), folder.name());
+    return new Downloads(workspace, folder.context());
   }
 
   private Path layOut(Release release, String role) throws IOException {
@@ -48,7 +63,7 @@ record Software(Workspace workspace, FolderDatabase folder) {
   }
 
   private Path assemble(Release.Packages release, Path directory) throws IOException {
-    var download = downloads().fetch(release);
+    var download = downloads().fetch(release, folder.name() + " " + release.name(), Release.ARCHIVE_HELP);
     if (!folder.has("assemble")) {
       return download;
     }

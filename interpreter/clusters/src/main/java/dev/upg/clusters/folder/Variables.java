@@ -15,6 +15,7 @@ final class Variables {
   static final List<String> OF_HOSTS = List.of("HOST", "INDEX", "ADDRESS", "HOME", "PATH", "HOSTS", "ADDRESSES",
       "HOST_GROUPS", "PRACTICE", "SHARED", "AS_USER");
   static final List<String> OF_SOFTWARE = List.of("FROM", "TO", "FROM_DIR", "TO_DIR", "TO_ARCHIVE");
+  static final String OF_TOOLS = "TOOLS_DIR";
   private static final Pattern REFERENCE = Pattern.compile("\\$(\\$|[A-Za-z_]\\w*|\\{\\w+})");
 
   private Variables() {}

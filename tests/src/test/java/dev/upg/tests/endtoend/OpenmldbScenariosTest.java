@@ -1,0 +1,27 @@
+package dev.upg.tests.endtoend;
+
+import dev.upg.Thorough;
+import java.util.regex.Pattern;
+
+/** The {@link Scenarios} for OpenMLDB. They strike at the first leader change, under a fence and with {@code auto_failover} off. */
+@Thorough
+final class OpenmldbScenariosTest extends Scenarios {
+  private static final String FAILOVER = """
+      playbook "Wait for a failover"
+      use openmldb
+      param dead: string
+      inventory {
+        group nameserver: openmldb.Server { nodes 1.. }
+        group tablet: openmldb.Server { nodes 1.. }
+      }
+      let cluster = openmldb.cluster(nameserver, tablet, [], [], "tunnel")
+      let gone = tablet.where(node -> node.name == dead).map(node -> node.endpoint)
+      wait until cluster.partitions()?.all(one -> one.replicas.all(copy -> copy.endpoint not in gone or not copy.alive)) == true
+        every 5s timeout 5m
+      """;
+
+  OpenmldbScenariosTest() {
+    super(new Database("openmldb", "tablet-2", "tablet-3", "nameserver-1", Pattern.compile("/ChangeLeader "),
+        FAILOVER));
+  }
+}
