@@ -57,6 +57,7 @@ final class PracticeFolderTest {
       variables: {a: $ADRESS}      | `ADDRESS`
       variables: {a: 😀, b: $TO}   | `$TO` is not defined
       from: 1.0                    | listed under `software`
+      tools: db-tools              | requires `archives: true`
       """)
   void anErrorInTheFileIsShownAtItsLine(String line, String message) throws IOException {
     cluster(line);
@@ -79,6 +80,7 @@ final class PracticeFolderTest {
     expect(run("--speed", "2"), Exit.REFUSED, "only applies to simulations");
     expect(run("--practice-to", "3"), Exit.REFUSED, "neither a file nor a version", "1.10");
     expect(run("--practice-to", "p.upg"), Exit.REFUSED, "Expected a version in the file name");
+    expect(run("--practice-tools", "1.10"), Exit.REFUSED, "no separate tools package");
     script("faults/flood", ":");
     expect(run("--fault", "flood=db-9"), Exit.REFUSED, "Unknown host `db-9`");
     script("write", ":");
@@ -178,6 +180,36 @@ final class PracticeFolderTest {
     expect(run(options), Exit.REFUSED, "Expected a complete tar or zip archive");
   }
 
+  @Test
+  void aClusterOfArchivesFindsItsToolsAndDownloadsTheRest() throws IOException {
+    cluster("archives: true\ntools: db-tools\ndownloads: {keeper: {maven: ['a:b:1']}}");
+    maven("downloaded", 0);
+    script("install", "cat \"$TOOLS_DIR/name\" \"$SHARED/keeper/maven/b.jar\" > \"$TEST/seen-$HOST\"");
+    String[] options = {"--practice-from", archive("db-server-1.2-glibc2.17"), "--practice-to", archive("db-1.3")};
+    expect(run(), Exit.REFUSED, "both `--practice-from` and `--practice-to`");
+    expect(run(options[0], options[1], "--practice-to", "1.3"), Exit.REFUSED, "`1.3` is not a file");
+    expect(run(options), Exit.REFUSED, "Put `db-tools-1.2-glibc2.17.tgz` next to");
+    archive("db-tools-1.2-glibc2.17");
+    expect(run(options), Exit.FINE, "Downloading keeper with mvn");
+    assertEquals("db-tools-1.2-glibc2.17\ndownloaded\n", Files.readString(folder.resolve("seen-db-1")));
+    expect(run(options[0], options[1], options[2], options[3], "--practice-tools", archive("other-9.9")), Exit.FINE);
+    assertEquals("other-9.9\ndownloaded\n", Files.readString(folder.resolve("seen-db-1")));
+  }
+
+  @Test
+  void archivesReplaceAModelWithRealServers() throws IOException {
+    ScriptFiles.run("rm", "-r", folder.resolve("practice").toString());
+    var archive = archive("pegasus-server-2.4.0");
+    playbook("use pegasus\nsay pegasus.remaining(1)");
+    expect(run("--fault", "list"), Exit.FINE, "leader-change");
+    expect(run("--practice-from", archive, "--fault", "list"), Exit.FINE, "down=HOST");
+    expect(run("--practice-from", archive, "--practice-to", archive), Exit.REFUSED, "`pegasus-tools-2.4.0.tgz`");
+    expect(run("--practice-from", "missing-2.4.0.tar.gz", "--practice-to", archive), Exit.REFUSED, "is not a file");
+    expect(run("--practice-from", archive, "--practice-nodes", "4"), Exit.REFUSED, "only applies to simulations");
+    expect(session().run("run", "dolphindb/check", "--practice", "--practice-to", archive), Exit.REFUSED,
+        "`dolphindb` has only a model");
+  }
+
   @ParameterizedTest
   @CsvSource({"KILL, 137", "TERM, 3"})
   @Thorough
@@ -215,6 +247,12 @@ final class PracticeFolderTest {
     Waiting.until(() -> !Files.exists(work));
     var pids = String.join(",", Files.readAllLines(folder.resolve("pids")));
     ScriptFiles.run("sh", "-c", "! ps -o stat=,args= -p $0 | grep -v ^Z", pids);
+  }
+
+  /** Returns the name of a new archive, whose only file has that name without the ending. */
+  private String archive(String name) throws IOException {
+    ScriptFiles.run("sh", "-ec", "cd \"$0\"; echo $1 > name; tar -czf $1.tgz name", folder.toString(), name);
+    return name + ".tgz";
   }
 
   private Path pathIn(String file) throws IOException {

@@ -137,14 +137,16 @@ final class NewCommand extends Subcommand {
     }
     if (original.isPresent()) {
       var practice = original.get().file().resolveSibling("practice");
-      environment.out().println("""
+      environment.out()
+          .println("""
 
-          Try it:      upg run %1$s --practice%2$s
-          Preview it:  upg plan %1$s -i %3$s
+              Try it:      upg run %1$s --practice%2$s
+              Preview it:  upg plan %1$s -i %3$s
 
-          First put your servers in the inventory. The playbook's parameters are at its top.
-          Manual: %4$s""".formatted(words, Files.exists(practice.resolve(PracticeFolders.FILE)) ? " " + ShellQuote.word(practice.toString()) : "",
-          ShellQuote.word(inventory.toString()), practice.resolveSibling("README.md")));
+              First put your servers in the inventory. The playbook's parameters are at its top.
+              Manual: %4$s""".formatted(words,
+              Files.exists(practice.resolve(PracticeFolders.FILE)) ? " " + ShellQuote.word(practice.toString()) : "",
+              ShellQuote.word(inventory.toString()), practice.resolveSibling("README.md")));
       return Exit.FINE;
     }
     environment.out().println("""

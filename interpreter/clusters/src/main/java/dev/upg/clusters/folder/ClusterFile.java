@@ -51,7 +51,8 @@ record ClusterFile(String name, Map<String, List<String>> groups, List<String> p
     }
     var tools = text(top, "tools", NAME, "the start of a file name, such as db-tools");
     if (tools.isPresent() && !archives) {
-      throw top.get("tools").error("`tools` requires `archives: true`", "it is found next to the old version's archive");
+      throw top.get("tools").error("`tools` requires `archives: true`",
+          "it is found next to the old version's archive");
     }
     var known = new TreeSet<>(Variables.OF_HOSTS);
     known.addAll(software.isEmpty() && !archives ? List.of() : Variables.OF_SOFTWARE);
