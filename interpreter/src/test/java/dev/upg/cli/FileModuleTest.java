@@ -222,7 +222,8 @@ final class FileModuleTest extends ServersInFolders {
           file.show_diff(node, conf, "DIR/missing")
         }
         """;
-    assertEnds(upg("plan", turn, "--out", "a.upgplan"), Exit.FINE, "+port = 2", "can't be read on the node");
+    assertEnds(upg("plan", turn, "--out", "a.upgplan"), Exit.FINE, "a/conf on a\n", "b/conf on b\n", "+port = 2",
+        "can't be read on the node");
     write("a/conf", "port = 3\n");
     assertEnds(run("run", "a.upgplan"), Exit.FINE);
     var done = upg("run", turn, "-vv");

@@ -33,6 +33,15 @@ final class RollbackChainTest extends WithUpgradedStore {
   }
 
   @Test
+  void aRollbackKeepsTheRemarksOfARunThatHasSucceeded() throws IOException {
+    var module = root.resolve("kv.upg");
+    Files.writeString(module, Files.readString(module).replace("if up(node) {",
+        "report.remark(\"check data\", \"stopped at ${running(node) ?? wanted}\"); if up(node) {"));
+    upgrade("2.0");
+    assertEnds(session.run("rollback", "--yes"), 0, "stopped at 1.0", "stopped at 2.0");
+  }
+
+  @Test
   void everyScreenNamesTheCanaryUntilItIsBack() throws IOException {
     var canary = upgrade("2.0 --limit kv-1");
     store.touch("kv-3/broken-2.0");

@@ -121,8 +121,12 @@ final class FileNatives {
     try (var in = Files.newInputStream(Path.of(call.text(2)))) {
       return diff(target, in.readNBytes(FileDiff.LARGEST + 1), List.of());
     } catch (IOException | InvalidPathException e) {
-      return List.of(target.path(), "(not shown: " + call.text(2) + " can't be read)");
+      return List.of(heading(target), "(not shown: " + call.text(2) + " can't be read)");
     }
+  }
+
+  private static String heading(NodeFile target) {
+    return target.path() + " on " + target.node().name();
   }
 
   /** A heading and the differences; empty if there are none. */
@@ -131,7 +135,7 @@ final class FileNatives {
     try {
       old = target.start(FileDiff.LARGEST + 1);
     } catch (Failure | NativeFailure e) {
-      return List.of(target.path(), "(not shown: it can't be read on the node)");
+      return List.of(heading(target), "(not shown: it can't be read on the node)");
     }
     var facts = new ArrayList<>(attributes);
     if (old.isEmpty()) {
@@ -139,7 +143,7 @@ final class FileNatives {
     }
     var lines = new ArrayList<>(FileDiff.lines(target.path(), old.orElse(new byte[0]), content, target.call()::masked));
     if (!lines.isEmpty() || !facts.isEmpty()) {
-      lines.addFirst(target.path() + (facts.isEmpty() ? "" : " (" + String.join(", ", facts) + ")"));
+      lines.addFirst(heading(target) + (facts.isEmpty() ? "" : " (" + String.join(", ", facts) + ")"));
     }
     return List.copyOf(lines);
   }

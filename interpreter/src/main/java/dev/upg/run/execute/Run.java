@@ -60,6 +60,7 @@ public final class Run implements Stoppable {
   /** Of a run that has succeeded or was aborted. */
   private Optional<Frame> top = Optional.empty();
   private Optional<RolledBackRun> rolledBack = Optional.empty();
+  private List<RunEvent.Remarked> inheritedRemarks = List.of();
 
   public Run(Program program, Cluster cluster, Clock clock, EventListener listener, Operator operator,
       Recording recording) {
@@ -97,9 +98,11 @@ public final class Run implements Stoppable {
     this.context = new Context(program, run, new LiveEffects(run, permit::mayChange, gates::target), executor);
   }
 
-  /** Makes this run a rollback: at its end, it closes that one. */
-  public void rollsBack(RolledBackRun earlier, Optional<RollbackRefusal> beforeChange) {
+  /** Makes this run a rollback: it keeps that run's remarks, and closes it at the end. */
+  public void rollsBack(RolledBackRun earlier, List<RunEvent.Remarked> remarks,
+      Optional<RollbackRefusal> beforeChange) {
     rolledBack = Optional.of(earlier);
+    inheritedRemarks = remarks;
     failure.refuseWith(beforeChange);
   }
 
@@ -138,6 +141,7 @@ public final class Run implements Stoppable {
       window.begin(program.title());
       ledger.results().unlock(ledger.results().key().or(this::key));
       ledger.state().accepted().forEach(finding -> reporter.report(now -> finding));
+      inheritedRemarks.forEach(one -> ledger.notes().once(new Moment.Remark(one.at(), one.title(), one.text()), ledger));
       recording.instructions().givenUp().forEach((node, reason) -> ledger.giveUp(node, questions.operator(), reason,
           Optional.ofNullable(recording.history().givenUp().get(node)).map(Entry.GivenUp::notRestored)
               .orElse(List.of())));
@@ -213,6 +217,8 @@ public final class Run implements Stoppable {
     if (event instanceof RunEvent.Measured measured) {
       reporter.report(now -> new RunEvent.Measured(now, measured.name(), measured.title() + " in run " + earlier,
           measured.total(), measured.parts()));
+    } else if (event instanceof RunEvent.Remarked remark) {
+      ledger.notes().once(new Moment.Remark(remark.at(), remark.title(), remark.text()), ledger);
     } else if (isOfRestoring(event)) {
       reporter.report(now -> event);
     }

@@ -277,7 +277,8 @@ public final class RunSession {
     request.rollsBack()
         .ifPresent(undone -> run.rollsBack(abort -> undone.close(
             (original, recording) -> abort.apply(original.correctedBy(request.bound()), recording), clock, ambiguous,
-            new LockNodes(request, undone.bound(), Optional.of(undone.run()), cluster.connector())), undone.refusal()));
+            new LockNodes(request, undone.bound(), Optional.of(undone.run()), cluster.connector())),
+            undone.run().record().remarks(), undone.refusal()));
     if (!front.attach(run)) {
       return RunResult.STOPPED;
     }
