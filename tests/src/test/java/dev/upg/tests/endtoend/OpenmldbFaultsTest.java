@@ -127,7 +127,7 @@ class OpenmldbFaultsTest {
   void withoutAutoFailoverTheRunRecoversTheTablet() throws Exception {
     assertDone(failoverOff.get());
     assertTrue(failoverOff.get().run().changes().stream()
-        .anyMatch(command -> command.contains("updatetablealive user_single")));
+        .anyMatch(command -> command.contains("UpdateTableAliveStatus") && command.contains("user_single")));
   }
 
   @Test

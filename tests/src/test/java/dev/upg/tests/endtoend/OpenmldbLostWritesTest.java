@@ -36,6 +36,8 @@ class OpenmldbLostWritesTest {
     try (var run = cluster(true)) {
       var failed = run.resume(crashAfter(2, run));
       var kept = assertKept(run, failed);
+      assertTrue(failed.message().contains("2. nameserver-1 is down: run `bash bin/start.sh start nameserver`"),
+          failed::message);
       assertTrue(failed.message().contains("[unreplicated-writes]"), failed::message);
       var reason = failed.events().stream().filter(RunEvent.Restoring.class::isInstance).findFirst().orElseThrow();
       assertTrue(reason.toString().contains("may be lost"), reason::toString);
@@ -68,6 +70,8 @@ class OpenmldbLostWritesTest {
       var ended = aborts ? run.abort() : run.resume();
       assertEquals(aborts ? Outcome.ABORTED : Outcome.SUCCEEDED, ended.outcome(), ended::toString);
       run.assertAsBefore();
+      assertTrue(ended.events().stream()
+          .anyMatch(event -> event instanceof RunEvent.Remarked remark && remark.text().contains("may be lost")));
     }
   }
 

@@ -61,22 +61,34 @@ class OpenmldbProtocolTest {
   }
 
   @Test
-  void aCrashedLeaderKeepsTheWritesThatOnlyItHasAfterAFailedStartAndAKill() throws Exception {
-    try (var run = new OpenmldbRun(new OpenmldbUpgrade(Clock.virtual(Instant.now())), Map.of())) {
-      run.startOver("restart.upg", Map.of());
-      crashAfterAWrite(run.cluster(), "tablet-2");
-      var script = run.cluster().file("host-2", "tablet/bin/start.sh");
-      var original = Files.readString(script);
-      Files.writeString(script, "");
-      assertFails(run.resume(), "exited after it was started");
-      run.assertSettingsRestored();
-      Files.writeString(script, original);
-      run.killAt(event -> OpenmldbRun.sends(event, "start.sh start"));
+  void aRepairLeavesTheFailoverToTheNameserverAndIsFasterThanWaitingForIt() throws Exception {
+    Duration unaided;
+    try (var cluster = new OpenmldbUpgrade(Clock.virtual(Instant.now()), "many-partitions=20")) {
+      cluster.crash("tablet-2");
+      cluster.sleep(Duration.ofMinutes(3));
+      unaided = cluster.withoutLeader();
+    }
+    try (var cluster = new OpenmldbUpgrade(Clock.virtual(Instant.now()), "many-partitions=20", "writes-paused")) {
+      cluster.crash("tablet-2");
 
-      var repair = run.resume();
+      var repair = assertRepairs(cluster, Map.of("components", List.of("tablet")), "tablet-2");
 
-      run.assertNothingLost();
-      run.assertRestored(repair);
+      assertTrue(cluster.withoutLeader().compareTo(unaided) < 0, () -> cluster.withoutLeader() + " and " + unaided);
+      assertTrue(repair.changes().stream().noneMatch(change -> change.contains("/NameServer/")), repair::toString);
+      assertTrue(repair.events().stream().anyMatch(event -> event instanceof RunEvent.Remarked remark
+          && remark.text().startsWith("the failover of tablet-2 (demo_db.")), repair::toString);
+      assertTrue(repair.events().stream().noneMatch(event -> event instanceof RunEvent.LoopStarted loop
+          && loop.skipped().contains("tablet-2") && !loop.upToDate().contains("tablet-2")), repair::toString);
+    }
+  }
+
+  @Test
+  void twoTabletsAreRepairedBeforeTheirFailover() throws Exception {
+    try (var cluster = new OpenmldbUpgrade("writes-paused")) {
+      cluster.crash("tablet-2");
+      cluster.crash("tablet-3");
+
+      assertRepairs(cluster, Map.of("components", List.of("tablet")), "tablet-2", "tablet-3");
     }
   }
 
@@ -121,15 +133,6 @@ class OpenmldbProtocolTest {
 
       assertRepairs(cluster, Map.of("files", List.of(good + "=conf/nameserver.flags")), "nameserver-1");
     }
-  }
-
-  /** Followers get a write in the model's next step. */
-  private static void crashAfterAWrite(OpenmldbUpgrade cluster, String tablet) throws InterruptedException {
-    long before = cluster.now().acknowledged();
-    while (cluster.now().acknowledged() == before) {
-      cluster.sleep(Duration.ofMillis(100));
-    }
-    cluster.crash(tablet);
   }
 
   private static Upgrade.Result assertRepairs(OpenmldbUpgrade cluster, Map<String, Object> settings, String... down)

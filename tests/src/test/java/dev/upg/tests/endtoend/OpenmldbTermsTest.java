@@ -7,19 +7,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Edit;
 import dev.upg.Thorough;
+import dev.upg.run.clock.Clock;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Followers that reject their leader's term, on a practice OpenMLDB cluster. The nameserver lists them as alive. */
+/** Followers that reject their leader's term or stall, on a practice OpenMLDB cluster. The nameserver lists them as alive. */
 @Thorough
 class OpenmldbTermsTest {
   private static final Map<String, Object> TABLETS = Map.of("components", List.of("tablet"));
@@ -38,17 +42,81 @@ class OpenmldbTermsTest {
   private Path folder;
 
   @Test
-  void aRepairedLeaderKeepsItsFollowers() throws Exception {
-    try (var run = new OpenmldbRun(Map.of())) {
+  void aReloadedLeaderKeepsItsFollowers() throws Exception {
+    try (var run = new OpenmldbRun(Map.of(), "auto-failover-off")) {
       run.startOver("restart.upg", TABLETS);
       run.assertRestored(run.resume());
       run.cluster().crash("tablet-2");
       run.startOver("restart.upg", TABLETS);
       var repair = run.resume();
       run.assertRestored(repair);
+      run.assertNothingLost();
       assertTrue(repair.changes().toString().contains("LoadTable"), repair::toString);
       assertFalse(repair.changes().toString().contains("AppendEntries"), repair::toString);
+      client(run, "confset auto_failover true");
       assertSurvivesFailover(run);
+    }
+  }
+
+  @Test
+  void aCrashedLeaderKeepsTheWritesThatItsFollowersRejectedAfterAFailedStartAndAKill() throws Exception {
+    try (var run = new OpenmldbRun(new OpenmldbUpgrade(Clock.virtual(Instant.now())), Map.of())) {
+      reloadWithVendorTool(run);
+      run.startOver("restart.upg", TABLETS);
+      run.cluster().crash("tablet-2");
+      var script = run.cluster().file("host-2", "tablet/bin/start.sh");
+      var original = Files.readString(script);
+      Files.writeString(script, "");
+      assertFails(run.resume(), "exited after it was started");
+      run.assertSettingsRestored();
+      run.cluster().sleep(Duration.ofMinutes(2));
+      Files.writeString(script, original);
+      run.killAt(event -> OpenmldbRun.sends(event, "LoadTable"));
+
+      var repair = run.resume();
+
+      assertEquals(Outcome.SUCCEEDED, repair.outcome(), repair::toString);
+      run.assertSettingsRestored();
+      run.assertNothingLost();
+      assertSurvivesFailover(run);
+    }
+  }
+
+  /** The follower stalls in a nameserver's turn, or in that of a tablet. */
+  @ParameterizedTest
+  @ValueSource(strings = {"nameserver", "tablet"})
+  void aStalledFollowerFailsTheRunAndTheCheckWithItsCure(String component) throws Exception {
+    try (var run = new OpenmldbRun(Map.of(), "stalls")) {
+      var cluster = run.cluster();
+      var failed = cluster.run("restart.upg", Map.of("components", List.of(component)));
+      assertFails(failed, "tablet-3 takes no writes from its leader");
+      assertTrue(failed.events().stream().noneMatch(event -> event instanceof RunEvent.WaitPolled poll
+          && poll.elapsed().compareTo(Duration.ofMinutes(5)) > 0), failed::toString);
+      run.assertSettingsRestored();
+      var check = write(GROUPS + "let found = cluster.problems()\nrequire found.is_empty() else found.join(\" \")\n");
+      assertFails(cluster.run(check, Map.of()), "stays at offset");
+
+      var cure = Pattern.compile("`(cd [^`]+)`").matcher(failed.message()).results().findFirst().orElseThrow();
+      OpenmldbRun.shell(cure.group(1));
+      cluster.sleep(Duration.ofSeconds(30));
+
+      assertEquals(Outcome.SUCCEEDED, cluster.run(check, Map.of()).outcome());
+      run.assertNothingLost();
+    }
+  }
+
+  @Test
+  void aFollowerThatIsCatchingUpIsHealthy() throws Exception {
+    try (var run = new OpenmldbRun(Map.of(), "lags")) {
+      run.cluster().crash("tablet-2");
+      run.cluster().sleep(Duration.ofMinutes(10));
+      run.cluster().start("tablet-2");
+      run.cluster().sleep(Duration.ofMinutes(2));
+      var checked = run.cluster().run(write(GROUPS + """
+          require (cluster.partitions() ?? []).any(one -> one.replicas.any(a -> one.replicas.any(b -> a.offset > b.offset + 100)))
+          require cluster.problems().is_empty()
+          """), Map.of());
+      assertEquals(Outcome.SUCCEEDED, checked.outcome(), checked::toString);
     }
   }
 
@@ -94,7 +162,9 @@ class OpenmldbTermsTest {
               write(GROUPS + "let found = cluster.problems()\nrequire found.is_empty() else found.join(\" \")\n"),
               Map.of()),
           "followers reject the term of tablet-2");
-      run.assertRestored(cluster.run("restart.upg", TABLETS, event -> false, "tablet-3"));
+      var repair = cluster.run("restart.upg", TABLETS, event -> false, "tablet-3");
+      assertEquals(Outcome.SUCCEEDED, repair.outcome(), repair::toString);
+      assertTrue(cluster.state().healthy());
     }
   }
 

@@ -33,6 +33,9 @@ final class Fault {
       "after a restart, this tablet takes 20 minutes to load each partition", NOT_RESTARTED);
   static final FaultKind LAGS = ALL.add("lags", tablet("tablet-2"),
       "after a restart, this tablet lags: its replicas are marked alive minutes before they catch up", NOT_RESTARTED);
+  static final FaultKind STALLS = ALL.add("stalls", tablet("tablet-3"),
+      "when another component restarts, a follower on this tablet stops taking writes until it is recovered",
+      "no other component was restarted");
   static final FaultKind MAKES_SNAPSHOTS = ALL.add("makes-snapshots", tablet("tablet-2"),
       "when this tablet restarts, the others start their nightly snapshots, which block recovery for 3 minutes",
       NOT_RESTARTED);

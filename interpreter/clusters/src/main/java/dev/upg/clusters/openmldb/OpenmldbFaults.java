@@ -89,6 +89,12 @@ final class OpenmldbFaults {
     if (faults.strikesOnce(Fault.MAKES_SNAPSHOTS, name)) {
       model.makeSnapshots(model.now().plus(SNAPSHOTS));
     }
+    var stalling = faults.argument(Fault.STALLS).filter(other -> !other.equals(name));
+    if (stalling.isPresent() && faults.strikesOnce(Fault.STALLS)) {
+      tablet(model.server(stalling.get())).copies().entrySet().stream()
+          .filter(copy -> !model.table(copy.getKey()).isInternal() && !copy.getValue().isLeader()).findFirst()
+          .ifPresent(copy -> copy.getValue().stall(true));
+    }
     if (monitored) {
       faults.strikes(Fault.MON_REVIVES, name);
     }

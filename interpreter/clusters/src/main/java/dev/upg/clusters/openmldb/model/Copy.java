@@ -12,6 +12,7 @@ public final class Copy {
   private long truncatedAt;
   private final Instant loadedAt;
   private boolean diverged;
+  private boolean stalled;
   private boolean snapshotPaused;
   private Instant snapshotMadeAt = Instant.MIN;
   private final Set<String> followers = new TreeSet<>();
@@ -48,6 +49,15 @@ public final class Copy {
 
   public boolean isDiverged() {
     return diverged;
+  }
+
+  /** A stalled follower gets no entries although its term is right, as if its leader lacked the next one in its binlog. */
+  public void stall(boolean stalls) {
+    stalled = stalls;
+  }
+
+  boolean isStalled() {
+    return stalled;
   }
 
   /** Endpoints that this leader sends its binlog to. */

@@ -57,14 +57,14 @@ public record Health(OpenmldbModel model) {
     return model.ops().stream().noneMatch(op -> op.status().isOpen()) && model.tables().stream().allMatch(
         table -> warnings(table).isEmpty() && unalive(table) == 0 && table.partitions().stream().allMatch(
             partition -> partition.replicas().size() == table.replicaNum() && areLoaded(partition)
-                && !isRejected(partition)));
+                && !hasStuckFollower(partition)));
   }
 
-  /** Whether a follower rejects its leader's term. No warning shows that. */
-  private boolean isRejected(Partition partition) {
+  /** Whether a follower is stalled, or rejects its leader's term. No warning shows that. */
+  private boolean hasStuckFollower(Partition partition) {
     return partition.leader().flatMap(leader -> copyOf(partition, leader)).stream()
         .anyMatch(leader -> partition.liveFollowers().stream().flatMap(one -> copyOf(partition, one).stream())
-            .anyMatch(copy -> copy.term() > leader.term()));
+            .anyMatch(copy -> copy.isStalled() || copy.term() > leader.term()));
   }
 
   private boolean areLoaded(Partition partition) {

@@ -111,7 +111,10 @@ final class OpWork {
       }
       case "kAddReplica" -> {
         leader.orElseThrow().followers().add(op.endpoint());
-        copy(op.endpoint(), partition).ifPresent(copy -> copy.lead(false));
+        copy(op.endpoint(), partition).ifPresent(copy -> {
+          copy.lead(false);
+          copy.stall(false);
+        });
       }
       case "kDelReplica", "kRecoverTable" -> {
         leader.ifPresent(copy -> copy.followers().remove(op.endpoint()));
