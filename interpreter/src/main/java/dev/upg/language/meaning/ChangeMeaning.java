@@ -21,8 +21,13 @@ public record ChangeMeaning(Kind kind, boolean isMarked, Optional<OnServer> onSe
     REBOOTS, RESTARTS, STARTS, DESTROYS_DATA, FINALIZES, DRAINS, UNKNOWN, HARMLESS
   }
 
-  /** {@code onlyPrepares} says that it leaves the server as it is, like an upload or a backup. */
-  public record OnServer(Transition transition, boolean onlyPrepares) {}
+  /**
+   * What it does to the server itself.
+   *
+   * @param onlyPrepares whether it leaves the server as it is, like an upload or a backup
+   * @param onlyDrains whether it moves work or changes the cluster, and leaves the server's process and files alone. Empty in journals up to 0.4.0
+   */
+  public record OnServer(Transition transition, boolean onlyPrepares, Optional<Boolean> onlyDrains) {}
 
   public ChangeMeaning(Kind kind, boolean isMarked) {
     this(kind, isMarked, Optional.empty());
@@ -44,6 +49,11 @@ public record ChangeMeaning(Kind kind, boolean isMarked, Optional<OnServer> onSe
 
   public boolean onlyPrepares() {
     return onServer.filter(OnServer::onlyPrepares).isPresent();
+  }
+
+  /** Whether a rollback would find nothing of it on the server. */
+  public boolean keepsServer() {
+    return onlyPrepares() || onServer.flatMap(OnServer::onlyDrains).orElse(false);
   }
 
   public boolean takesDown() {

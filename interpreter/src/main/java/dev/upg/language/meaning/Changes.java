@@ -8,6 +8,7 @@ import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.CommandText;
 import dev.upg.language.command.Invocation;
 import dev.upg.language.library.LibrarySource;
+import dev.upg.language.meaning.Availability.Transition;
 import dev.upg.language.meaning.ChangeMeaning.Kind;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;
@@ -71,7 +72,10 @@ public final class Changes {
     var script = isInLibrary ? List.<Invocation>of() : programs.get();
     var transition = transitions.of(around, at, script);
     boolean onlyPrepares = !transition.beginsOutage() && around.stream().anyMatch(Changes::prepares);
-    var onServer = Optional.of(new ChangeMeaning.OnServer(transition, onlyPrepares));
+    // A user's admin client may replace the server, as `kubectl set image` does.
+    boolean onlyDrains = transition == Transition.NONE
+        && (around.stream().anyMatch(Changes::drains) || (isInLibrary && isOfCluster(calls)));
+    var onServer = Optional.of(new ChangeMeaning.OnServer(transition, onlyPrepares, Optional.of(onlyDrains)));
     var declared = around.stream().flatMap(function -> of(function).stream()).min(Comparator.naturalOrder());
     if (declared.equals(Optional.of(Kind.STOPS)) || isInLibrary) {
       return new ChangeMeaning(declared.orElse(Kind.HARMLESS), true, onServer);
@@ -83,6 +87,10 @@ public final class Changes {
   private static boolean prepares(CheckedFunction function) {
     return function.marks().has(Mark.Kind.PREPARES) || function.marks().step().equals(Optional.of(Mark.Step.BACKUP))
         || handsOver(function);
+  }
+
+  private static boolean drains(CheckedFunction function) {
+    return function.marks().has(Mark.Kind.DRAINS) || function.marks().step().equals(Optional.of(Mark.Step.DRAIN));
   }
 
   /** Such a function leaves nothing to roll back, but unlike an upload it disturbs the cluster. */

@@ -28,6 +28,7 @@ final class NoteNatives {
         call -> Value.bool(call.noted(call.text(0)).filter(Notes.Note::isInherited).isPresent()));
     natives.put("service._is_before_retry", call -> Value.bool(call.isNotedBeforeRetry(call.text(0))));
     natives.put("service._is_first", call -> Value.bool(call.first(call.text(0), call.text(1)).equals(call.text(1))));
+    natives.put("service.playbook_name", call -> Value.text(call.playbook(call.text(0))));
     natives.put("service._run_name", call -> Value.text(call.runName()));
     natives.put("service.is_guessed", call -> Value.bool(call.doubts().isGuessed(call.node(0), call.text(1))));
     natives.put("service._report_candidates", call -> {

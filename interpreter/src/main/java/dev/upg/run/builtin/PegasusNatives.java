@@ -30,6 +30,11 @@ final class PegasusNatives {
     natives.put("pegasus._next_node", nextNode);
     natives.put("pegasus._note", NoteNatives::note);
     natives.put("pegasus._first", call -> Value.text(call.first(call.text(0), call.text(1))));
+    natives.put("pegasus._shell_node", call -> Value.text(call.routes().getOrDefault(call.text(0), "")));
+    natives.put("pegasus._set_shell_node", call -> {
+      call.routes().put(call.text(0), call.text(1));
+      return Value.NOTHING;
+    });
     // Only stored runs call these.
     natives.put("pegasus._query",
         call -> ask(call, "./run.sh shell --cluster " + ShellQuote.word(call.text(2)), Set.of(0)));

@@ -13,6 +13,7 @@ import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** What a loop does to its nodes, and so whether a limit may empty it while other nodes are changed. */
@@ -43,6 +44,14 @@ public enum LoopRole {
     var body = loop.body().statements();
     return body.size() == 1 && body.getFirst() instanceof Statement.Evaluate call
         && Term.of(call.expression(), module).calls(turn -> !turn.module().unit().members().isEmpty())
+        && of(loop, module) == ROLLS;
+  }
+
+  /** Whether its body itself takes each server up to the last step of a turn, as a module's repair does. */
+  public static boolean finishesTurns(Foreach loop, CheckedModule module) {
+    var body = Term.of(loop.body(), module);
+    return Children.any(loop.body(),
+        part -> body.at(part).calls(step -> step.marks().step().equals(Optional.of(Mark.Step.VERIFY))))
         && of(loop, module) == ROLLS;
   }
 

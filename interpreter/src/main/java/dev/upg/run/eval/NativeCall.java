@@ -2,6 +2,7 @@ package dev.upg.run.eval;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.source.Span;
+import dev.upg.language.tree.Docs;
 import dev.upg.language.tree.OnResume;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.InventoryGroups;
@@ -22,8 +23,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A call of a native function: its arguments, typed as declared, and what it may ask of the run. */
 public final class NativeCall {
@@ -158,6 +161,24 @@ public final class NativeCall {
 
   public void note(String key, String value) {
     frame.context().interpreter().note(frame.reporter().hideSecrets(key), value);
+  }
+
+  /** How the operator would type another playbook for this database: ready-made if this one or its rollback is, or else a file beside this one. */
+  public String playbook(String job) throws NativeFailure {
+    if (frame == null) {
+      throw new NativeFailure("Only a run knows its playbook");
+    }
+    var unit = frame.program().bound().program().unit();
+    var typed = unit.span().file().name();
+    var readyMade = Stream.concat(Stream.of(typed), Docs.rollback(unit.doc()).stream())
+        .filter(name -> name.matches("[\\w-]+/[\\w-]+")).findFirst();
+    return readyMade.map(name -> Path.of(name).resolveSibling(job))
+        .orElseGet(() -> Path.of(typed).resolveSibling(job + ".upg")).toString();
+  }
+
+  /** See {@link Program#routes}. */
+  public Map<String, String> routes() {
+    return frame.program().routes();
   }
 
   /** A text argument with its secrets masked. */

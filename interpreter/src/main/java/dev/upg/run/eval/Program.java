@@ -20,11 +20,12 @@ import java.util.stream.Stream;
  * @param earlier by node, the notes of earlier runs, the latest first
  * @param down what {@link DownNodes} starts with; empty where it doesn't apply
  * @param results what the library's functions have returned recently
+ * @param routes how the library reaches a cluster now, such as through which node. Unlike notes, the final checks have them, and a resume doesn't
  */
 public record Program(Bound bound, Map<String, NativeFunction> natives, Environment globals, HomeFolders homes,
     SideBySide sideBySide, Changes changes, Map<Map.Entry<Span, Boolean>, CheckMeaning> checks,
     Function<String, Stream<Discovery.Earlier>> earlier, Optional<DownNodes.Start> down, Doubts doubts,
-    RecentResults results, Services services) {
+    RecentResults results, Services services, Map<String, String> routes) {
   /** So many nodes are probed at the same time for the items of a list: as many as log in at once. */
   public static final int AT_ONCE = 32;
 
@@ -36,12 +37,12 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
     this(bound, natives, new Environment(), new HomeFolders(bound.program()),
         new SideBySide(atOnce, !bound.program().hasOtherLibrary(), !bound.program().hasOtherLibrary()),
         new Changes(bound.program().module()), new ConcurrentHashMap<>(), node -> Stream.empty(), DownNodes.of(bound),
-        new Doubts(), new RecentResults(), new Services());
+        new Doubts(), new RecentResults(), new Services(), new ConcurrentHashMap<>());
   }
 
   public Program after(Function<String, Stream<Discovery.Earlier>> runs) {
     return new Program(bound, natives, globals, homes, sideBySide, changes, checks, runs, down, doubts, results,
-        services);
+        services, routes);
   }
 
   /** The most probes that may run at the same time. */
@@ -64,7 +65,8 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
   }
 
   private Program probing(SideBySide how) {
-    return new Program(bound, natives, globals, homes, how, changes, checks, earlier, down, doubts, results, services);
+    return new Program(bound, natives, globals, homes, how, changes, checks, earlier, down, doubts, results, services,
+        routes);
   }
 
   /** Where a failure of the whole run points. */

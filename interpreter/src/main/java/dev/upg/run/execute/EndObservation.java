@@ -9,6 +9,7 @@ import dev.upg.run.event.RunEvent.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.lang3.ObjectUtils;
 
 /** Chooses what is probed once a run has ended: the cluster's status, or its health. */
 final class EndObservation {
@@ -17,6 +18,9 @@ final class EndObservation {
 
   /** How long the last observation of an abort or a rollback may take. Ctrl-C ends it. */
   private static final Duration OBSERVATION = Duration.ofMinutes(1);
+
+  /** How long the check may take when nothing has failed. */
+  private static final Duration BRIEF = Duration.ofSeconds(5);
 
   private final Program program;
   private final RunServices run;
@@ -38,9 +42,11 @@ final class EndObservation {
       return;
     }
     var statuses = undone.map(this::statusProbes).orElse(List.of());
-    var check = new FinalHealthCheck(run, statuses.isEmpty() ? limit.get() : OBSERVATION, program.atOnce());
-    begun = Optional.of(check);
     var cause = failure.diagnostic();
+    boolean hasFailed = cause.filter(found -> found.code() != Code.INTERRUPTED).isPresent();
+    var usual = hasFailed ? limit.get() : ObjectUtils.min(limit.get(), BRIEF);
+    var check = new FinalHealthCheck(run, statuses.isEmpty() ? usual : OBSERVATION, program.atOnce());
+    begun = Optional.of(check);
     if (!statuses.isEmpty()) {
       check.observe(statuses, gates);
     } else if (outcome == Outcome.SUCCEEDED) {
@@ -48,7 +54,7 @@ final class EndObservation {
       check.reportFailing(gates.heldBefore(run.clock().now().minus(JUST_NOW)));
     } else if (cause.isPresent() && !failure.isRefused()) {
       // An operator who has interrupted the run is not kept waiting for more probes.
-      if (cause.get().code() == Code.INTERRUPTED) {
+      if (!hasFailed) {
         check.checkCluster(gates, program.bound(), FinalRecoveries.NONE, List.of());
       } else {
         check.checkCluster(gates, program.bound(), FinalRecoveries.of(run, gates), gates.downProbes().stoppedProbes());

@@ -75,19 +75,34 @@ final class FinalHealthCheck {
     explainMissingStarts();
     var checks = gates.ofCluster();
     var answers = askWithNodes(Stream.concat(checks.stream(), recoveries.probes().stream()).toList(), stopped, gates);
-    for (var server : foundBy(stopped)) {
+    var dead = foundBy(stopped);
+    for (var server : dead) {
       run.reporter().report(now -> new RunEvent.Said(now, Optional.empty(), server.message()));
     }
     var health = ofCluster(checks, answers.ofCluster.subList(0, checks.size()), gates,
         bound.nodes().map(Value.NodeRef::name).distinct().toList());
-    if (answers.outweighing(health).what == Kind.HEALTHY
+    var verdict = withStopped(answers.outweighing(health), dead);
+    if (verdict.what == Kind.HEALTHY
         && answers.ofCluster.stream().allMatch(answer -> answer.what == Kind.HEALTHY)) {
       recoveries.write(run);
     }
     recoveries.writeResponding(run);
-    if (!gates.isEmpty() || !answers.failing.isEmpty()) {
-      record(answers.outweighing(health));
+    if (!gates.isEmpty() || verdict.what == Kind.UNHEALTHY) {
+      record(verdict);
     }
+  }
+
+  /** A server without a process fails the check and is named, even if the cluster hasn't noticed it yet or responds too slowly. */
+  private static Answer withStopped(Answer health, List<StoppedServer> stopped) {
+    if (stopped.isEmpty()) {
+      return health;
+    }
+    var known = health.what == Kind.UNHEALTHY ? health.text : "";
+    var words = List.of(known.split("[^\\w.-]+", -1));
+    var others = stopped.stream().filter(server -> !words.contains(server.node().name())).map(StoppedServer::finding);
+    return new Answer(Kind.UNHEALTHY,
+        Stream.concat(others, Stream.of(known)).filter(text -> !text.isEmpty()).collect(Collectors.joining("; ")),
+        Set.of());
   }
 
   /** Makes only these probes, and records nothing. */

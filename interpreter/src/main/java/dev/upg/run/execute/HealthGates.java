@@ -238,6 +238,17 @@ final class HealthGates {
     return function.marks().has(Mark.Kind.GATE);
   }
 
+  /** A gate that calls another one is a preflight, which checks more, unless it can excuse servers that are down. */
+  private static boolean checksOnlyHealth(CheckedFunction gate) {
+    return gate.marks().has(Mark.Kind.EXCUSES)
+        || !Term.of(gate.declaration(), gate.module()).reaches(HealthGates::isGate);
+  }
+
+  private static boolean includes(HealthCheck.Gate outer, HealthCheck.Gate inner) {
+    return outer.group().containsAll(inner.group())
+        && Term.of(outer.function().declaration(), outer.function().module()).reaches(inner.function()::equals);
+  }
+
   /** A check from before a change says nothing of the node after it, such as of a server that is stopped for good. */
   synchronized void changes(String node) {
     changed.add(node);
@@ -261,10 +272,8 @@ final class HealthGates {
 
   /** The checks of the cluster: the marked probes, or else the playbook's conditions that have probed several nodes. */
   synchronized List<HealthCheck> ofCluster() {
-    // A gate that calls another one is a preflight, which checks more than health.
-    var inner = gates.values().stream().filter(
-        gate -> !Term.of(gate.function().declaration(), gate.function().module()).reaches(HealthGates::isGate))
-        .toList();
+    var ofHealth = gates.values().stream().filter(gate -> checksOnlyHealth(gate.function())).toList();
+    var inner = ofHealth.stream().filter(gate -> ofHealth.stream().noneMatch(outer -> includes(outer, gate))).toList();
     var whole = inner.stream().filter(gate -> gate.singledOut().isEmpty()).toList();
     return inner.isEmpty()
         ? conditions.values().stream().filter(Asked::isWide)

@@ -144,6 +144,9 @@ final class Purposes {
 
   /** Whether a loop here only serves other work: that on another node, or the playbook's own loops. */
   static boolean isHelper(Foreach loop, Frame frame) {
+    if (frame.node().isEmpty() && frame.isInLibrary() && LoopRole.finishesTurns(loop, frame.module())) {
+      return false;
+    }
     var playbook = frame.context().program().bound().program();
     return frame.node().isPresent() || (frame.isInLibraryDetail() && !LoopRole.delegatesTurns(loop, frame.module()))
         || (!frame.isInPlaybook() && frame.module().unit().members().isEmpty() && hasOwnLoop(playbook));

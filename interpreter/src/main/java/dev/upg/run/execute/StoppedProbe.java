@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** One call of a probe that is marked {@code @stopped}. It has no part in the verdict on the cluster's health. */
+/** One call of a probe that is marked {@code @stopped}. It can only show that the cluster isn't healthy. */
 final class StoppedProbe implements HealthCheck {
   private final BoundProbe probe;
   private volatile List<Value> findings = List.of();
@@ -46,8 +46,8 @@ final class StoppedProbe implements HealthCheck {
       if (fields.get("node") instanceof Value.NodeRef node && !inProgress.contains(node.name())) {
         var text = fields.getOrDefault("text", Value.text("")).show();
         var advice = fields.getOrDefault("advice", Value.text("")).show();
-        var message = node.name() + ": " + text + (advice.isEmpty() ? "" : ". " + advice);
-        servers.add(new StoppedServer(node, run.reporter().hideSecrets(message)));
+        servers.add(new StoppedServer(node, run.reporter().hideSecrets(node.name() + ": " + text),
+            run.reporter().hideSecrets(advice)));
       }
     }
     return servers;

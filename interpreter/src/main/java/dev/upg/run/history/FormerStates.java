@@ -103,7 +103,7 @@ final class FormerStates {
 
   /** If the playbook reports versions, a node without one has only served other work, such as a snapshot. */
   private boolean isWorkedOn(NodeState node, Set<String> takenDown) {
-    if (node.isOnlyPrepared()) {
+    if (node.keepsServer()) {
       return false;
     }
     return parameters.containsKey(node.name()) || (parameters.isEmpty() && (takenDown.contains(node.name())

@@ -14,10 +14,10 @@ import java.util.Optional;
  * @param isExcluded whether the {@code where} of its last loop has left it out
  * @param changes the last attempt of each change in its work, wherever that was made
  * @param isLeftDown whether it may be down, and lacks more than a check. A rollback may take only such a server down while another is
- * @param isOnlyPrepared whether it has changes, but only uploads, backups and their like
+ * @param keepsServer whether it has changes, but only uploads, backups, drains and their like
  */
 public record NodeState(ClusterStatus.Node status, boolean isFinished, Optional<Entry.Node.State> lastTurn,
-    boolean isExcluded, List<Change> changes, boolean isLeftDown, boolean isOnlyPrepared) {
+    boolean isExcluded, List<Change> changes, boolean isLeftDown, boolean keepsServer) {
   public String name() {
     return status.name();
   }

@@ -1,6 +1,7 @@
 package dev.upg.run.history;
 
 import dev.upg.language.meaning.Availability;
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Detail;
 import dev.upg.run.event.ClusterStatus.State;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -232,8 +234,7 @@ final class Nodes {
   private NodeState describe(Work node, boolean isRunning, boolean hasMore, boolean hasSettings) {
     boolean isFinished = !hasMore && isFinished(node);
     var state = state(node, isRunning, isFinished, hasSettings);
-    boolean isOnlyPrepared = isAnySent(node.changes) && !isAnySent(node.takedowns)
-        && node.changes.stream().allMatch(change -> !change.wasSent() || change.intent.meaning().onlyPrepares());
+    boolean isOnlyPrepared = hasOnly(node, ChangeMeaning::onlyPrepares);
     boolean isIdle = state == State.DONE && !node.wasUpgraded && !isAnySent(node.indirect);
     if (isIdle && node.isChanged) {
       state = State.CHANGED;
@@ -254,7 +255,14 @@ final class Nodes {
     var changes = new LinkedHashMap<Place, Change>();
     node.attempts.stream().filter(ChangeAttempt::wasSent).forEach(one -> changes.putLast(one.key, one.change));
     return new NodeState(status, isFinished, Optional.ofNullable(node.lastTurn), node.isExcluded,
-        List.copyOf(changes.values()), state == State.MAY_BE_DOWN && !mayServe(node, isFinished), isOnlyPrepared);
+        List.copyOf(changes.values()), state == State.MAY_BE_DOWN && !mayServe(node, isFinished),
+        hasOnly(node, ChangeMeaning::keepsServer));
+  }
+
+  /** Whether it has changes, all of this kind, and nothing has taken it down. */
+  private static boolean hasOnly(Work node, Predicate<ChangeMeaning> kind) {
+    return isAnySent(node.changes) && !isAnySent(node.takedowns)
+        && node.changes.stream().allMatch(change -> !change.wasSent() || kind.test(change.intent.meaning()));
   }
 
   private boolean isFinished(Work node) {

@@ -39,8 +39,8 @@ import java.util.stream.Collectors;
 
 /** A run, a resume or an abort, from the bound program to its end: checks what has changed, opens the journal, takes the lock, executes. */
 public final class RunSession {
-  /** Nobody is to wait longer for the end of a run that has failed. */
-  private static final Duration LAST_LOOK = Duration.ofSeconds(5);
+  /** The longest check after a failure. It outlasts a few queries that time out on a dead server. */
+  private static final Duration LAST_LOOK = Duration.ofSeconds(20);
 
   private final RunRequest request;
   private final Bound bound;

@@ -65,8 +65,8 @@ class AgainTest {
       assertEquals("preflight failed, nothing was changed: `meta.lb.add_secondary_max_count_for_one_node 0 (as "
           + "pegasus_rolling_update.sh sets it)`, `meta.lb.assign_delay_ms 7200000`, `meta.lb.assign_secondary_black_list 127.0.0.1:34802` is not in the meta leader's "
           + "`config.ini` and was probably left by an interrupted run or script. Use `upg abort` on that "
-          + "run, or reset the settings with `settings.upg`. If `config.ini` changed since the leader started, run "
-          + "`restart-meta-servers.upg`", refused.failure().title());
+          + "run, or reset the settings with `pegasus/settings`. If `config.ini` changed since the leader started, run "
+          + "`pegasus/restart-meta-servers`", refused.failure().title());
 
       var back = upgrade.run(PLAYBOOKS.resolve("settings.upg"), Map.of());
       assertEquals(Outcome.SUCCEEDED, back.outcome(), back::toString);

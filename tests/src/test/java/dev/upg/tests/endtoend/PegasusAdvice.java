@@ -30,8 +30,14 @@ abstract class PegasusAdvice {
     return cluster.home(node).resolve("bin/config.ini");
   }
 
+  /** Takes a file of {@code playbooks/pegasus}, or a ready-made name, which it types as it is. */
   Session.Result run(String playbook, String... options) {
-    return cluster.session(folder).run(cluster.command(Upgrade.playbook(playbook), options));
+    if (!playbook.startsWith("pegasus/")) {
+      return cluster.session(folder).run(cluster.command(Upgrade.playbook(playbook), options));
+    }
+    var command = cluster.command(Upgrade.playbook(playbook.substring("pegasus/".length()) + ".upg"), options);
+    command[1] = playbook;
+    return cluster.session(folder).run(command);
   }
 
   Session.Result statements(String text) throws IOException {

@@ -189,7 +189,7 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
     var restart = quoted(fails(run("compact.upg"), "is UNALIVE"), "decommissioned, run");
     assertEquals(restart, quoted(done, ". Run"));
     configure("node_live_percentage_threshold_for_update", 50);
-    succeeds(run(restart, "--set", quoted(done, restart + "` with")));
+    succeeds(run(restart, quoted(done, restart + "` with").split(" ", -1)));
     assertTrue(succeeds(statements("say \"${cluster.known_replica_servers().size()} known\"")).contains("4 known"));
   }
 

@@ -308,6 +308,13 @@ final class Upgrade implements AutoCloseable {
     crash(server);
   }
 
+  /** The node no longer responds over SSH, and its server dies. Returns what lets SSH respond again. */
+  Runnable loseNode(String node) {
+    var powerOn = cluster.sshHosts().hang(node);
+    losePower(node);
+    return powerOn;
+  }
+
   ClusterControl control() throws IOException {
     if (control == null) {
       control = cluster.control();

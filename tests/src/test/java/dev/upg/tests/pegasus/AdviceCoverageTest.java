@@ -18,20 +18,20 @@ import java.util.stream.Stream;
 final class AdviceCoverageTest {
   private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
   private static final Set<String> TRIED = Set.of("upg resume", "upg resume --accept-changes", "upg resume --rerun",
-      "upg abort", "--limit ${node.name}", "compact.upg", "configuration.upg", "restart-meta-servers.upg",
-      "scale-in.upg", "settings.upg",
-      "stopped", "finish", "flushed", "room", "live_percentage", "lower", "gone",
-      "gone=${(cluster.gone + leaving).join(\",\")}", "stop_command", "start_command", "unit",
+      "upg abort", "--limit ${node.name}", "pegasus/compact", "pegasus/configuration", "pegasus/restart-meta-servers",
+      "pegasus/scale-in", "pegasus/settings",
+      "stopped", "finish", "full", "flushed", "room", "live_percentage", "lower", "gone",
+      "--set gone=${(cluster.gone + leaving).join(\",\")}", "stop_command", "start_command", "unit",
       "sudo systemctl stop pegasus-{role}",
       "sudo systemctl start pegasus-{role}", "min_live_node_count_for_unfreeze",
       "node_live_percentage_threshold_for_update", "ls -d", "ddd_diagnose", "use TABLE",
       "set_app_envs rocksdb.usage_scenario normal", "${pegasus_server.start_command(pegasus_server.bin(node), role)}",
-      "upgrade.upg", "rollback.upg", "allow_low_replication", "allow_freeze", "carry", "packages", "install_command",
+      "pegasus/upgrade", "pegasus/rollback", "allow_low_replication", "allow_freeze", "carry", "packages", "install_command",
       "mkdir -p build/latest/output && ln -s ../../../bin ../../../lib build/latest/output");
   /** Names of input that is wrong, and quoted facts. */
   private static final Set<String> NO_COMMANDS = Set.of("address", "address:port", "container", "home", "port", "tools",
       "archive", "version", "shell_on", "collector_config", "config", "files", "prepare", "roll", "meta_level",
-      "restart_window", "bulk_load", "meta.live_percentage", "ALIVE", "UNALIVE", ".packages", "only_move_primary",
+      "restart_window", "bulk_load", "meta.live_percentage", "ALIVE", "UNALIVE", ".packages", "balance_cluster",
       "blind", "freezed",
       "${old}", "${line}", "package.previous", "server_list", "config.ini", "pegasus_server -v", "sha256sum",
       "${settings.join(\"",

@@ -174,7 +174,7 @@ final class WorstCaseTest {
             // These two read from a node, but only in a plan.
             "file._preview", "file.show_diff",
             "pegasus_upgrade._next_node",
-            "pegasus._next_node", "pegasus._note", "pegasus._first",
+            "pegasus._next_node", "pegasus._note", "pegasus._first", "pegasus._shell_node", "pegasus._set_shell_node",
             "service._note", "service._noted", "service._is_inherited", "service._is_first", "service.is_given_up",
             "service._is_unfinished", "service._is_before_retry", "service._note_masked", "machine._note",
             "machine._noted", "machine._groups", "machine._entries", "machine.shares_address"),

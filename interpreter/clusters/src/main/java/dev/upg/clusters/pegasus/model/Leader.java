@@ -12,6 +12,7 @@ public final class Leader {
   public int addSecondaryMax;
   public boolean flowControl;
   public boolean onlyMovePrimary;
+  public boolean onlyPrimaryBalancer;
   public List<Address> blackList = List.of();
   private Instant nextTick;
   private List<BalancePlan.Move> plan = List.of();

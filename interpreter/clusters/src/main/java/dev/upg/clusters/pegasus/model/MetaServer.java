@@ -10,6 +10,7 @@ public final class MetaServer extends ServerState {
   private final PegasusConfig config;
   private int livePercentage;
   private int minLiveNodes;
+  private int missedCalls;
 
   public MetaServer(String name, Address address, ServerVersion version, Instant startedAt, PegasusConfig config) {
     super(name, Role.META, address, version, startedAt);
@@ -22,6 +23,12 @@ public final class MetaServer extends ServerState {
   void start(ServerVersion newVersion, Instant now) {
     super.start(newVersion, now);
     livePercentage = config.livePercentage();
+  }
+
+  /** Counts a call while it is down. As seen on 2.4.0, about every second one times out instead of being refused. */
+  public boolean missedCallTimesOut() {
+    missedCalls++;
+    return missedCalls % 2 == 0;
   }
 
   /** Takes the minimum of live servers from the {@code config.ini} that it starts with. */

@@ -25,14 +25,14 @@ public record PegasusSnapshot(Optional<LeaderState> leader, List<NodeState> node
 
   /** The settings that an upgrade may change. */
   public record LeaderState(String name, MetaLevel level, long assignDelayMs, int addSecondaryMax, boolean flowControl,
-      boolean onlyMovePrimary, int livePercentage, List<Address> blackList) {
+      boolean onlyMovePrimary, boolean onlyPrimaryBalancer, int livePercentage, List<Address> blackList) {
 
     /** By their names in Pegasus. */
     public Map<String, String> settings() {
       return Map.of("meta_level", level.toString(), "assign_delay_ms", Long.toString(assignDelayMs),
           "add_secondary_max_count_for_one_node", Integer.toString(addSecondaryMax),
           "add_secondary_enable_flow_control", Boolean.toString(flowControl), "only_move_primary",
-          Boolean.toString(onlyMovePrimary), "live_percentage", Integer.toString(livePercentage),
+          Boolean.toString(onlyMovePrimary), "only_primary_balancer", Boolean.toString(onlyPrimaryBalancer), "live_percentage", Integer.toString(livePercentage),
           "assign_secondary_black_list", blackList.toString());
     }
   }

@@ -1,5 +1,6 @@
 package dev.upg.clusters.pegasus.shell;
 
+import dev.upg.clusters.pegasus.model.BalanceType;
 import dev.upg.clusters.pegasus.model.Leader;
 import dev.upg.clusters.pegasus.model.PegasusModel;
 import dev.upg.clusters.pegasus.model.ReplicaServer;
@@ -51,16 +52,20 @@ final class ClusterInfoCommand extends ShellCommand {
    * @param kind {@code detail}, or one of the counts
    */
   static String operations(Leader leader, String kind) {
-    var moves = leader.plan().size();
+    int total = leader.plan().size();
+    int copies = (int) leader.plan().stream().filter(move -> move.type() == BalanceType.COPY_SEC).count();
+    int moves = total - copies;
     if (leader.server().version().speaksJson()) {
-      var told = new TreeMap<>(Map.of("copy_pri", 0, "copy_sec", 0, "move_pri", moves, "total", moves));
+      var told = new TreeMap<>(Map.of("copy_pri", 0, "copy_sec", copies, "move_pri", moves, "total", total));
       told.keySet().removeIf(name -> !kind.equals("detail") && !kind.equals(name));
       return ReplyJson.print(told);
     }
     return switch (kind) {
-      case "detail" -> "move_pri=" + moves + ",copy_pri=0,copy_sec=0,total=" + moves;
-      case "copy_pri", "copy_sec" -> kind + "=0";
-      default -> kind + "=" + moves;
+      case "detail" -> "move_pri=" + moves + ",copy_pri=0,copy_sec=" + copies + ",total=" + total;
+      case "move_pri" -> kind + "=" + moves;
+      case "copy_pri" -> kind + "=0";
+      case "copy_sec" -> kind + "=" + copies;
+      default -> kind + "=" + total;
     };
   }
 

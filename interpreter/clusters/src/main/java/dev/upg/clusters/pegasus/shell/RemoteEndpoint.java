@@ -28,7 +28,12 @@ record RemoteEndpoint(PegasusModel model) {
 
   private Reply call(ServerState server, String command, List<String> arguments) {
     if (!server.running()) {
-      return server.dropsPackets() || server instanceof ReplicaServer replica && replica.alive() ? TIMED_OUT : REFUSED;
+      boolean timesOut = switch (server) {
+        case ReplicaServer replica -> replica.alive();
+        case MetaServer meta -> meta.missedCallTimesOut();
+        default -> false;
+      };
+      return timesOut || server.dropsPackets() ? TIMED_OUT : REFUSED;
     }
     if (server instanceof ReplicaServer replica && !replica.ready()) {
       return TIMED_OUT;
@@ -81,6 +86,8 @@ record RemoteEndpoint(PegasusModel model) {
       case "meta.lb.add_secondary_enable_flow_control" ->
         setting.flag(leader.flowControl, value -> leader.flowControl = value);
       case "meta.lb.only_move_primary" -> setting.flag(leader.onlyMovePrimary, value -> leader.onlyMovePrimary = value);
+      case "meta.lb.only_primary_balancer" ->
+        setting.flag(leader.onlyPrimaryBalancer, value -> leader.onlyPrimaryBalancer = value);
       case "meta.lb.assign_secondary_black_list" ->
         setting.addresses(leader.blackList, value -> leader.blackList = value);
       case "meta.lb.get_balance_operation_count" -> ClusterInfoCommand.operations(leader,
