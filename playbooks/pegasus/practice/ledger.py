@@ -11,6 +11,7 @@ from os import environ
 
 SHELL = f"{environ['PRACTICE']}/shell"
 HASH_KEYS = 32
+COMPLETED = -1
 BOOL, I32, I64, STRUCT = 2, 8, 10, 12
 
 
@@ -49,25 +50,27 @@ def read():
 
 def scan(replica, table_id, index):
     """Yields a replica's sort keys. The admin shell reads only primaries, so this sends the backup requests of the client protocol."""
-    last = b"\0\0"
+    name = b"RPC_RRDB_RRDB_GET_SCANNER"
+    # The first and the last key, whether they are included, the batch size, and no values.
+    request = fields((STRUCT, blob(b"\0\0")), (STRUCT, blob(b"\xff\xff")), (BOOL, b"\1"), (BOOL, b"\0"), (I32, pack("i", 100)), (BOOL, b"\1"))
     while True:
-        request = fields(
-            (STRUCT, blob(last)), (STRUCT, blob(b"\xff\xff")), (BOOL, b"\0"), (BOOL, b"\0"), (I32, pack("i", 500)), (BOOL, b"\1"))
-        reply = call(replica, table_id, index, b"RPC_RRDB_RRDB_GET_SCANNER", request)
-        # The reply is a struct that begins with a status and a list of keys and values.
+        reply = call(replica, table_id, index, name, request)
+        # The reply is a struct with a status, a list of keys and values, and the scan's context. Each field has a header of 3 bytes.
         status, count = unpack(reply, "3x3xi3xxi")
         if status != 0:
             sys.exit(f"the scan of partition {index} failed with status {status}")
-        if count == 0:
-            return
         for _ in range(count):
             reply.read(3)
-            last = read_blob(reply)
+            key = read_blob(reply)
             reply.read(3)
             read_blob(reply)
             reply.read(1)
             # A key is the length of its hash key, the hash key and the sort key.
-            yield last[2 + int.from_bytes(last[:2], "big"):].decode()
+            yield key[2 + int.from_bytes(key[:2], "big"):].decode()
+        context, = unpack(reply, "3xq")
+        if context == COMPLETED:
+            return
+        name, request = b"RPC_RRDB_RRDB_SCAN", fields((I64, pack("q", context)))
 
 
 def call(replica, table_id, index, name, request):
