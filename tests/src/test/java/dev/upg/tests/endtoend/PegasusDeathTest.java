@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Edit;
 import dev.upg.Thorough;
 import dev.upg.cases.ListJournal;
+import dev.upg.practice.ClusterControl;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import java.io.IOException;
@@ -56,7 +57,8 @@ final class PegasusDeathTest extends PegasusAdvice {
 
   @Test
   void aBrokenShellIsReplacedByThatOfAReplicaServerAlsoInAResume() throws Exception {
-    cluster = Upgrade.ofJob("never-starts=" + NODE);
+    cluster = Upgrade.ofJob();
+    cluster.control().inject(ClusterControl.NEVER_STARTS, NODE);
     copyTools("replica-4");
     var journal = new ListJournal();
     var failed = runUntil(DOWNGRADE, () -> assertTrue(Path.of(cluster.parameter("tools"), "run.sh").toFile().delete()),
@@ -64,7 +66,7 @@ final class PegasusDeathTest extends PegasusAdvice {
     assertTrue(failed.message().contains("exited after it was started"), failed::toString);
     assertEquals(1, failed.said().stream().filter(text -> text.contains("admin shell on replica-4")).count());
 
-    cluster.control().heal("never-starts", NODE);
+    cluster.control().heal(ClusterControl.NEVER_STARTS, NODE);
     var resumed = cluster.run(Map.of("tools", ""), journal, NODE);
     assertEquals(Outcome.SUCCEEDED, resumed.outcome(), resumed::toString);
     assertUpgraded(NODE);
