@@ -114,9 +114,9 @@ class OpenmldbCrashTest {
       night.cluster().start("tablet-3");
       night.cluster().sleep(Duration.ofSeconds(30));
       var refusal = night.resume().message();
-      var advice = Pattern.compile("run (\\S+) with `(\\w+)=(\\w+)`").matcher(refusal);
+      var advice = Pattern.compile("run `\\S*restart\\S*` with `--set (\\w+)=(\\w+)`").matcher(refusal);
       assertTrue(advice.find() && !refusal.contains("recoverdata"), refusal);
-      night.assertRestored(night.cluster().run(advice.group(1), Map.of(advice.group(2), List.of(advice.group(3)))));
+      night.assertRestored(night.cluster().run("restart.upg", Map.of(advice.group(1), List.of(advice.group(2)))));
       night.startOver(Map.of());
       night.assertRestored(night.resume());
     }

@@ -62,6 +62,15 @@ class OpenmldbJobsTest {
   }
 
   @Test
+  void aRunThatPausesWritesDoesNotAdviseIt() throws Exception {
+    try (var cluster = new OpenmldbUpgrade("two-indexes")) {
+      var asked = cluster.run("restart.upg", Map.of("components", List.of("tablet"), "pause_writes", true));
+      assertTrue(asked.said().stream().anyMatch(note -> note.contains("while leaders move")), asked::toString);
+      assertTrue(asked.said().stream().noneMatch(note -> note.contains("pause")), asked.said()::toString);
+    }
+  }
+
+  @Test
   void theStatusNamesTheComponentOfAHostThatMayBeDown() throws Exception {
     try (var cluster = new OpenmldbUpgrade("shared-home", "never-starts=nameserver-2")) {
       cluster.editInventory(" endpoint=\\S+", "");
