@@ -141,7 +141,8 @@ public final class Run implements Stoppable {
       window.begin(program.title());
       ledger.results().unlock(ledger.results().key().or(this::key));
       ledger.state().accepted().forEach(finding -> reporter.report(now -> finding));
-      inheritedRemarks.forEach(one -> ledger.notes().once(new Moment.Remark(one.at(), one.title(), one.text()), ledger));
+      inheritedRemarks
+          .forEach(one -> ledger.notes().once(new Moment.Remark(one.at(), one.title(), one.text()), ledger));
       recording.instructions().givenUp().forEach((node, reason) -> ledger.giveUp(node, questions.operator(), reason,
           Optional.ofNullable(recording.history().givenUp().get(node)).map(Entry.GivenUp::notRestored)
               .orElse(List.of())));

@@ -114,7 +114,7 @@ class OpenmldbCrashTest {
       night.cluster().start("tablet-3");
       night.cluster().sleep(Duration.ofSeconds(30));
       var refusal = night.resume().message();
-      var advice = Pattern.compile("run `\\S*restart\\S*` with `--set (\\w+)=(\\w+)`").matcher(refusal);
+      var advice = Pattern.compile("run \\S*restart\\S* with `--set (\\w+)=(\\w+)`").matcher(refusal);
       assertTrue(advice.find() && !refusal.contains("recoverdata"), refusal);
       night.assertRestored(night.cluster().run("restart.upg", Map.of(advice.group(1), List.of(advice.group(2)))));
       night.startOver(Map.of());
