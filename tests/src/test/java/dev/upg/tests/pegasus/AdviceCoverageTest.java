@@ -26,7 +26,8 @@ final class AdviceCoverageTest {
       "sudo systemctl start pegasus-{role}", "min_live_node_count_for_unfreeze",
       "node_live_percentage_threshold_for_update", "ls -d", "ddd_diagnose", "use TABLE",
       "set_app_envs rocksdb.usage_scenario normal", "${pegasus_server.start_command(pegasus_server.bin(node), role)}",
-      "pegasus/upgrade", "pegasus/rollback", "allow_low_replication", "allow_freeze", "carry", "packages", "install_command",
+      "pegasus/upgrade", "pegasus/rollback", "allow_low_replication", "allow_freeze", "carry", "packages",
+      "install_command",
       "mkdir -p build/latest/output && ln -s ../../../bin ../../../lib build/latest/output");
   /** Names of input that is wrong, and quoted facts. */
   private static final Set<String> NO_COMMANDS = Set.of("address", "address:port", "container", "home", "port", "tools",

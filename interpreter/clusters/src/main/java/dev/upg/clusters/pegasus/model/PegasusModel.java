@@ -146,9 +146,11 @@ public final class PegasusModel extends Model<Role, ServerState> {
     }
     var alive = cluster.replicas().stream().filter(ReplicaServer::alive).map(ReplicaServer::address).toList();
     var balanceable = cluster.healthy() && alive.size() == knownReplicaServers().size();
-    current.setPlan(balanceable ? BalancePlan.of(cluster.partitions().toList(), alive, !current.onlyPrimaryBalancer) : List.of());
+    current.setPlan(
+        balanceable ? BalancePlan.of(cluster.partitions().toList(), alive, !current.onlyPrimaryBalancer) : List.of());
     if (effectiveLevel(current) == MetaLevel.LIVELY) {
-      current.plan().forEach(move -> propose(move.partition(), move.type().actions(move.from(), move.to(), move.primary())));
+      current.plan()
+          .forEach(move -> propose(move.partition(), move.type().actions(move.from(), move.to(), move.primary())));
     }
   }
 
@@ -275,7 +277,8 @@ public final class PegasusModel extends Model<Role, ServerState> {
 
   public PegasusSnapshot snapshot() {
     var state = leader().map(current -> new PegasusSnapshot.LeaderState(current.server().name(), current.level(),
-        current.assignDelayMs, current.addSecondaryMax, current.flowControl, current.onlyMovePrimary, current.onlyPrimaryBalancer,
+        current.assignDelayMs, current.addSecondaryMax, current.flowControl, current.onlyMovePrimary,
+        current.onlyPrimaryBalancer,
         current.server().livePercentage(), current.blackList));
     var nodes = servers().stream().map(process -> {
       var alive = process instanceof ReplicaServer replica ? replica.alive() : process.running();

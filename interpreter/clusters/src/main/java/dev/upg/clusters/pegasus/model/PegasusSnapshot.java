@@ -32,7 +32,8 @@ public record PegasusSnapshot(Optional<LeaderState> leader, List<NodeState> node
       return Map.of("meta_level", level.toString(), "assign_delay_ms", Long.toString(assignDelayMs),
           "add_secondary_max_count_for_one_node", Integer.toString(addSecondaryMax),
           "add_secondary_enable_flow_control", Boolean.toString(flowControl), "only_move_primary",
-          Boolean.toString(onlyMovePrimary), "only_primary_balancer", Boolean.toString(onlyPrimaryBalancer), "live_percentage", Integer.toString(livePercentage),
+          Boolean.toString(onlyMovePrimary), "only_primary_balancer", Boolean.toString(onlyPrimaryBalancer),
+          "live_percentage", Integer.toString(livePercentage),
           "assign_secondary_black_list", blackList.toString());
     }
   }
