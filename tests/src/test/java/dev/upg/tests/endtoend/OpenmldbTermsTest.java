@@ -112,10 +112,13 @@ class OpenmldbTermsTest {
       run.cluster().sleep(Duration.ofMinutes(10));
       run.cluster().start("tablet-2");
       run.cluster().sleep(Duration.ofMinutes(2));
-      var checked = run.cluster().run(write(GROUPS + """
-          require (cluster.partitions() ?? []).any(one -> one.replicas.any(a -> one.replicas.any(b -> a.offset > b.offset + 100)))
-          require cluster.problems().is_empty()
-          """), Map.of());
+      var checked = run.cluster().run(
+          write(GROUPS
+              + """
+                  require (cluster.partitions() ?? []).any(one -> one.replicas.any(a -> one.replicas.any(b -> a.offset > b.offset + 100)))
+                  require cluster.problems().is_empty()
+                  """),
+          Map.of());
       assertEquals(Outcome.SUCCEEDED, checked.outcome(), checked::toString);
     }
   }

@@ -54,7 +54,8 @@ public final class Tablet {
 
   /** Whether its copy takes entries from this leader. In follower mode, a tablet accepts any term. */
   boolean accepts(PartitionId id, Copy leader) {
-    return copy(id).filter(copy -> !copy.isStalled()).filter(copy -> refusesWrites || copy.term() <= leader.term()).isPresent();
+    return copy(id).filter(copy -> !copy.isStalled()).filter(copy -> refusesWrites || copy.term() <= leader.term())
+        .isPresent();
   }
 
   void drop(PartitionId id) {
