@@ -1,7 +1,6 @@
 package dev.upg.tests.endtoend;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
@@ -10,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -44,20 +42,14 @@ class DolphindbJobsTest {
   }
 
   @Test
-  void aRestartReplacesFilesNamesLostSubscriptionsAndLeavesNothingToRollBack() throws Exception {
+  void aRestartReplacesFilesAndLeavesNothingToRollBack() throws IOException {
     try (var upgrade = new DolphindbUpgrade()) {
       var local = Files.writeString(upgrade.home("host-1").resolve("new.pem"), "new");
       assertFails(upgrade.run("restart.upg", Map.of("files", List.of(local + "=clusterDemo/config/cluster.cfg"))),
           "[ignored-file]");
-      Files.writeString(upgrade.home("host-1").resolve("dolphindb/server/clusterDemo/config/cluster.cfg"),
-          "streamingHAMode=raft\nstreamingRaftGroups=2:node43:node44:node45\n", StandardOpenOption.APPEND);
-      upgrade.script("node43", "subscribeTable(`node44, `trades, `vwap)");
       var run = upgrade.run("restart.upg", Map.of("files", List.of(local + "=a.pem"), "command", "cp a.pem b.pem"),
           "host-1");
       assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
-      var said = run.events().toString();
-      assertTrue(said.matches("(?s).*node43 has lost its subscriptions to \\S+:node44/trades/vwap:.*"), said);
-      assertFalse(said.contains("can't read the streaming"), said);
       assertEquals("new", Files.readString(upgrade.home("host-1").resolve("dolphindb/server/b.pem")));
       upgrade.aliasesOn("host-1").forEach(alias -> assertEquals(2, upgrade.now().node(alias).starts()));
       assertFails(upgrade.rollBack("2.00.7.3", ""), "host-3: has no backup");

@@ -133,6 +133,7 @@ final class ProcessController extends ScriptServer {
         tell(alias, "bye");
       }
       if (member.serves() && ready.add(alias)) {
+        functions.runStartupScript(member);
         tell(alias, "log Job scheduler initialization completed.");
       }
     }

@@ -17,7 +17,7 @@
  * <li>The Raft leader, and 12 s without one; data nodes that are missed after 8 s, or at once when they say so; redo logs that are replayed.
  * <li>The chunks of one database, two replicas each: versions, replicas that fell behind, recovery tasks, two at once, suspended recovery,
  * replicas that are made anew elsewhere after a minute.
- * <li>Streaming: the Raft groups in {@code cluster.cfg}, and subscriptions, which end with their process. No messages, and no startup scripts.
+ * <li>Streaming: the Raft groups in {@code cluster.cfg} and their elections, subscriptions, which end with their process, and startup scripts. No messages.
  * <li>Harm, which fails a test: five failed logins lock the account, and {@code forceCorrectVersionByReplica} discards what only other replicas have.
  * <li>Functions by version, and {@code datanodeRestartInterval}. Guesses, chosen to be strict: a function is missing until it is documented, an
  * agent accepts no login, and a node that is starting already reports its version. A lenient guess: a report or a restart ends a stuck recovery.

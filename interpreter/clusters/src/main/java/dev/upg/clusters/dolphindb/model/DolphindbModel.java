@@ -20,6 +20,7 @@ public final class DolphindbModel extends Model<Mode, Member> {
 
   private final Storage storage;
   private final Raft raft;
+  private final Map<List<Member>, Raft> streamingGroups = new HashMap<>();
   private final Map<String, Duration> delays = new HashMap<>();
   private final Map<String, Instant> lost = new HashMap<>();
   private int failedLogins;
@@ -35,6 +36,7 @@ public final class DolphindbModel extends Model<Mode, Member> {
   protected void step(Instant time) {
     servers().forEach(this::step);
     raft.step(time);
+    streamingGroups.values().forEach(group -> group.step(time));
     storage.step(time, alive(), raft.leader().filter(leader -> !leader.recoverySuspended()).isPresent());
   }
 
@@ -126,6 +128,13 @@ public final class DolphindbModel extends Model<Mode, Member> {
 
   public Optional<Member> leader() {
     return raft.leader();
+  }
+
+  /** The leader of the streaming Raft group of these nodes. The group begins with the first call, led by its first node. */
+  public Optional<Member> streamingLeader(List<Member> members) {
+    var group = streamingGroups.computeIfAbsent(members, all -> new Raft(all, Optional.of(all.getFirst())));
+    group.step(now());
+    return group.leader();
   }
 
   public Storage storage() {

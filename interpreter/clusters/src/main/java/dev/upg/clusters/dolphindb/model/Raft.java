@@ -5,18 +5,18 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Who leads the group {@code DFSMaster}. A controller that is alone needs no election. */
+/** Who leads the controllers' group {@code DFSMaster}, or a group of stream tables. A node that is alone needs no election. */
 final class Raft {
   /** A follower waits for 8 to 16 s at {@code raftElectionTick=800}. */
   private static final Duration ELECTION = Duration.ofSeconds(12);
 
-  private final List<Member> controllers;
+  private final List<Member> members;
   private Optional<Member> leader;
   private Optional<Instant> vacantSince = Optional.empty();
   private int elections;
 
-  Raft(List<Member> controllers, Optional<Member> leader) {
-    this.controllers = controllers;
+  Raft(List<Member> members, Optional<Member> leader) {
+    this.members = members;
     this.leader = leader;
   }
 
@@ -25,10 +25,10 @@ final class Raft {
       resign(now);
     }
     if (leader.isEmpty() && hasMajority() && isAlone()) {
-      leader = Optional.of(controllers.getFirst());
+      leader = Optional.of(members.getFirst());
     }
     if (leader.isEmpty() && hasMajority() && !vacantSince.orElse(now).plus(ELECTION).isAfter(now)) {
-      leader = controllers.stream().filter(Member::serves).findFirst();
+      leader = members.stream().filter(Member::serves).findFirst();
       vacantSince = Optional.empty();
       elections++;
     }
@@ -43,11 +43,11 @@ final class Raft {
   }
 
   private boolean isAlone() {
-    return controllers.size() == 1;
+    return members.size() == 1;
   }
 
   private boolean hasMajority() {
-    return controllers.stream().filter(Member::serves).count() * 2 > controllers.size();
+    return members.stream().filter(Member::serves).count() * 2 > members.size();
   }
 
   Optional<Member> leader() {

@@ -37,6 +37,17 @@ public record Functions(DolphindbModel model, Site site, Consumer<Member> start,
     return value(on, TermParser.parse(statement));
   }
 
+  /** Runs the node's startup script, which has a statement on each line. An error ends the script, but not the node. */
+  public void runStartupScript(Member on) {
+    for (var line : site.startupScript(on)) {
+      try {
+        run(on, line);
+      } catch (Refused e) {
+        return;
+      }
+    }
+  }
+
   private Object value(Member on, Term term) throws Refused {
     return switch (term) {
       case Term.Literal(var value) -> value;
@@ -73,7 +84,8 @@ public record Functions(DolphindbModel model, Site site, Consumer<Member> start,
       case "getBackupStatus" -> new Table("type STRING, dbName STRING, completed INT");
       case "getLoadedPlugins" -> plugins(on);
       case "getStreamingRaftGroups" -> new Streaming(model, site).groups(on);
-      case "getStreamingStat" -> Streaming.status(on);
+      case "getStreamingLeader" -> new Streaming(model, site).leader(on, arguments.getFirst().toString());
+      case "getStreamingStat" -> new Streaming(model, site).status(on);
       case "subscribeTable" -> Streaming.subscribe(on, dataNode(arguments), arguments.get(1), arguments.get(2));
       case "getDatanodeRestartInterval" -> controller(on).restartInterval();
       case "rpc" -> rpc(arguments);

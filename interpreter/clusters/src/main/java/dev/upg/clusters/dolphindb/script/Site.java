@@ -65,6 +65,12 @@ public final class Site {
     };
   }
 
+  /** The lines of the script that {@code startup} names, from the program's directory if that is a relative path. */
+  List<String> startupScript(Member member) {
+    return setting(member, "startup").map(servers.apply(member)::resolve).filter(Files::exists).map(Site::lines)
+        .orElse(List.of());
+  }
+
   private static Path file(Member member, Path server) {
     var config = server.resolve("clusterDemo/config");
     return switch (member.role()) {
