@@ -74,7 +74,7 @@ class DolphindbStreamingTest {
     try (var upgrade = new DolphindbUpgrade()) {
       configure(upgrade, GROUP);
       upgrade.control().crash("node45");
-      assertFails(upgrade.run("restart.upg", Map.of(), "host-1"), "node45");
+      assertFails(upgrade.run("restart.upg", Map.of(), "host-1"), "[down-outside-limit]");
       assertEquals(1, upgrade.now().node("node43").starts());
       var repair = upgrade.run("restart.upg", Map.of(), "host-3");
       assertEquals(Outcome.SUCCEEDED, repair.outcome(), repair::toString);
