@@ -1,6 +1,7 @@
 package dev.upg.tests.endtoend;
 
 import dev.upg.Thorough;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** The {@link Scenarios} for OpenMLDB. They strike at the first leader change, under a fence and with {@code auto_failover} off. */
@@ -20,8 +21,9 @@ final class OpenmldbScenariosTest extends Scenarios {
         every 5s timeout 5m
       """;
 
+  /** With {@code components}, the nameserver that dies is no member of the run. */
   OpenmldbScenariosTest() {
-    super(new Database("openmldb", "tablet-2", "tablet-3", "nameserver-1", Pattern.compile("/ChangeLeader "),
-        FAILOVER));
+    super(new Database("openmldb", "tablet-2", List.of("--limit", "tablet-2", "--set", "components=tablet"),
+        "tablet-3", "nameserver-1", Pattern.compile("/ChangeLeader "), FAILOVER));
   }
 }

@@ -154,6 +154,21 @@ class OpenmldbTermsTest {
   }
 
   @Test
+  void followersThatRejectTheirLeaderHideNoStalledOne() throws Exception {
+    try (var run = new OpenmldbRun(Map.of())) {
+      reloadWithVendorTool(run);
+      run.cluster().inject("stalls", "tablet-2");
+      run.cluster().crash("apiserver-1");
+      run.cluster().start("apiserver-1");
+      run.cluster().sleep(Duration.ofSeconds(30));
+      var found = run.cluster()
+          .run(write(GROUPS + "let found = cluster.problems()\nrequire found.is_empty() else found.join(\" \")\n"), Map.of());
+      assertFails(found, "followers reject the term of tablet-2");
+      assertFails(found, "tablet-2 takes no writes from its leader");
+    }
+  }
+
+  @Test
   void aSecondFaultHidesNothingAndALimitDoesNotPreventTheCure() throws Exception {
     try (var run = new OpenmldbRun(Map.of())) {
       var cluster = run.cluster();

@@ -92,6 +92,10 @@ final class OpenmldbUpgrade implements AutoCloseable {
         limit);
   }
 
+  void inject(String fault, String component) throws IOException {
+    control.inject(fault, component);
+  }
+
   void crash(String component) {
     try {
       control.crash(component);

@@ -61,6 +61,20 @@ final class PegasusMaintenanceTest extends PegasusAdvice {
     succeeds(cluster.session(folder).run(command));
   }
 
+  @Test
+  void aConfigurationChangeNeedsAFileForEachSelectedNodeOnly() throws IOException {
+    cluster = new Upgrade();
+    var changed = Files.readString(config(NODE)) + "# new\n";
+    Files.writeString(folder.resolve(NODE + ".ini"), changed);
+    var command = cluster.command(Upgrade.playbook("configuration.upg"), "--limit", NODE);
+    fails(cluster.session(folder).run(command), "no new config.ini for " + NODE);
+    var inventory = Path.of(command[3]);
+    Files.writeString(inventory,
+        Edit.first(Files.readString(inventory), NODE + " ", NODE + " config=" + folder + "/{name}.ini "));
+    succeeds(cluster.session(folder).run(command));
+    assertEquals(changed, Files.readString(config(NODE)));
+  }
+
   @ParameterizedTest
   @CsvSource({"files=FOLDER/{name}.ini=bin/config.ini", "config=FOLDER/{name}.ini"})
   void aLimitNeedsOnlyTheFilesOfItsNodes(String setting) throws IOException {

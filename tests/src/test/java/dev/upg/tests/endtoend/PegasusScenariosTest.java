@@ -1,6 +1,7 @@
 package dev.upg.tests.endtoend;
 
 import dev.upg.Thorough;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** The {@link Scenarios} for Pegasus. They strike while the secondaries are dropped, with repair suspended. */
@@ -21,7 +22,7 @@ final class PegasusScenariosTest extends Scenarios {
       """;
 
   PegasusScenariosTest() {
-    super(new Database("pegasus", "replica-1", "replica-4", "meta-1", Pattern.compile("DOWNGRADE_TO_INACTIVE"),
-        FAILOVER));
+    super(new Database("pegasus", "replica-1", List.of("--limit", "replica-1"), "replica-4", "meta-1",
+        Pattern.compile("DOWNGRADE_TO_INACTIVE"), FAILOVER));
   }
 }

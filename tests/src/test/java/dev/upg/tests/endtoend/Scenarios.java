@@ -31,12 +31,13 @@ abstract class Scenarios {
 
   /**
    * @param first the data server whose turn is disturbed
+   * @param options limit the disturbed run to that server
    * @param second another data server
    * @param leader the server that leads the metadata at the start
    * @param critical matches the log once the turn has changed the cluster's settings and is moving its load
    * @param failover a playbook that waits until the dead server {@code dead} leads nothing
    */
-  record Database(String name, String first, String second, String leader, Pattern critical, String failover) {}
+  record Database(String name, String first, List<String> options, String second, String leader, Pattern critical, String failover) {}
 
   Scenarios(Database database) {
     this.database = database;
@@ -124,7 +125,8 @@ abstract class Scenarios {
   }
 
   private UpgOverSsh.Ended disturb(ScenarioStage stage, UpgOverSsh.Disturbance disturbance) throws Exception {
-    return stage.disturb(stage.job("upgrade", "--limit", database.first()), database.critical(), disturbance);
+    return stage.disturb(stage.job("upgrade", database.options().toArray(String[]::new)), database.critical(),
+        disturbance);
   }
 
   private static void repair(ScenarioStage stage, String server) throws Exception {
