@@ -15,6 +15,7 @@ class TestedOnModelTest {
     var playbooks = Golden.files(Path.of(System.getProperty("upg.root"), "playbooks/dolphindb"), ".upg");
     assertFalse(playbooks.isEmpty());
     assertEquals(List.of(), playbooks.stream()
-        .filter(file -> !Golden.read(file).contains("}\n\nsay \"this playbook has been tested on a model only")).toList());
+        .filter(file -> !Golden.read(file).contains("}\n\nsay \"this playbook has been tested on a model only"))
+        .toList());
   }
 }

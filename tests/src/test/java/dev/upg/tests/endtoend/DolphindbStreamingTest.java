@@ -35,14 +35,18 @@ class DolphindbStreamingTest {
       var journal = new ListJournal();
 
       // The first resume can know the subscriptions only from the journal, and the second one what was lost.
-      var first = upgrade.run("restart.upg", Map.of(), journal, event -> event instanceof RunEvent.StepEnded step && step.title().startsWith("restart the"), "host-1", "host-3");
+      var first = upgrade.run("restart.upg", Map.of(), journal,
+          event -> event instanceof RunEvent.StepEnded step && step.title().startsWith("restart the"), "host-1",
+          "host-3");
       assertEquals(Outcome.STOPPED, first.outcome(), first::toString);
       assertEquals(List.of(), remarks(first));
-      var second = upgrade.run("restart.upg", Map.of(), journal, event -> event instanceof RunEvent.NodeEnded, "host-1", "host-3");
+      var second = upgrade.run("restart.upg", Map.of(), journal, event -> event instanceof RunEvent.NodeEnded, "host-1",
+          "host-3");
       assertEquals(Outcome.STOPPED, second.outcome(), second::toString);
       var last = upgrade.run("restart.upg", Map.of(), journal, event -> false, "host-1", "host-3");
       assertEquals(Outcome.SUCCEEDED, last.outcome(), last::toString);
-      assertEquals(List.of("node43 has lost its subscriptions to node44/trades/vwap: subscribe again, and add them to its startup script"),
+      assertEquals(List.of(
+          "node43 has lost its subscriptions to node44/trades/vwap: subscribe again, and add them to its startup script"),
           remarks(last));
     }
   }
@@ -99,7 +103,8 @@ class DolphindbStreamingTest {
       var run = upgrade.run("upgrade.upg", Map.of("allow_incompatible", true), "host-1");
       assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
       assertEquals(1, remarks(run).size(), run::toString);
-      assertTrue(remarks(run).getFirst().startsWith("can't check whether node43 still has its subscriptions to node44/trades/vwap"), run::toString);
+      assertTrue(remarks(run).getFirst()
+          .startsWith("can't check whether node43 still has its subscriptions to node44/trades/vwap"), run::toString);
 
       var again = upgrade.run("restart.upg", Map.of(), "host-1");
       assertEquals(Outcome.SUCCEEDED, again.outcome(), again::toString);
@@ -113,7 +118,8 @@ class DolphindbStreamingTest {
 
   private static void configure(DolphindbUpgrade upgrade, String settings) throws IOException {
     for (var host : HOSTS) {
-      Files.writeString(server(upgrade, host).resolve("clusterDemo/config/cluster.cfg"), settings, StandardOpenOption.APPEND);
+      Files.writeString(server(upgrade, host).resolve("clusterDemo/config/cluster.cfg"), settings,
+          StandardOpenOption.APPEND);
     }
   }
 

@@ -162,7 +162,8 @@ class OpenmldbTermsTest {
       run.cluster().start("apiserver-1");
       run.cluster().sleep(Duration.ofSeconds(30));
       var found = run.cluster()
-          .run(write(GROUPS + "let found = cluster.problems()\nrequire found.is_empty() else found.join(\" \")\n"), Map.of());
+          .run(write(GROUPS + "let found = cluster.problems()\nrequire found.is_empty() else found.join(\" \")\n"),
+              Map.of());
       assertFails(found, "followers reject the term of tablet-2");
       assertFails(found, "tablet-2 takes no writes from its leader");
     }

@@ -37,7 +37,8 @@ abstract class Scenarios {
    * @param critical matches the log once the turn has changed the cluster's settings and is moving its load
    * @param failover a playbook that waits until the dead server {@code dead} leads nothing
    */
-  record Database(String name, String first, List<String> options, String second, String leader, Pattern critical, String failover) {}
+  record Database(String name, String first, List<String> options, String second, String leader, Pattern critical,
+      String failover) {}
 
   Scenarios(Database database) {
     this.database = database;
