@@ -45,7 +45,7 @@ class OpenmldbFaultsTest {
   void eachIsToldWhenItDoesNotStrike() {
     var all = Fault.ALL.help().stream().map(PracticeFault::name).toArray(String[]::new);
     var idle = faults(all).idle();
-    assertEquals(14, idle.size(), "all but the ten that are there from the beginning");
+    assertEquals(15, idle.size(), "all but the ten that are there from the beginning");
     assertTrue(idle.contains("the fault `returns-empty=tablet-2` was not triggered: it was never restarted"));
     assertTrue(
         idle.contains("the fault `op-fails=kReAddReplicaNoSendOP` was not triggered: no such operation ran"));
@@ -55,7 +55,7 @@ class OpenmldbFaultsTest {
   @Test
   void wrongOnesAreRefused() {
     assertEquals("Unknown fault `foo`; the practice OpenMLDB cluster has: op-fails, op-hangs, returns-empty, "
-        + "never-registers, never-starts, old-version, slow-load, lags, makes-snapshots, tablet-dies, "
+        + "never-registers, never-starts, old-version, slow-load, lags, stalls, makes-snapshots, tablet-dies, "
         + "nameserver-failover, stale-pid, mon, mon-revives, auto-failover-off, old-failure, corrupt-package, tight-memory, "
         + "shared-home, running-job, writes-paused, ops-fail, aggregates-apart, many-partitions, two-indexes, busy",
         refusal("foo"));
