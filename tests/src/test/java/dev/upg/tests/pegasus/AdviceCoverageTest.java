@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 final class AdviceCoverageTest {
   private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
   private static final Set<String> TRIED = Set.of("upg resume", "upg resume --accept-changes", "upg resume --rerun",
-      "upg abort", "--limit", "--limit ${node.name}", "pegasus/compact", "pegasus/configuration", "pegasus/restart-meta-servers",
+      "upg abort", "--limit", "--limit ${node.name}", "pegasus/compact", "pegasus/configuration",
+      "pegasus/restart-meta-servers",
       "pegasus/scale-in", "pegasus/settings",
       "stopped", "finish", "full", "flushed", "room", "live_percentage", "lower", "gone",
       "--set gone=${(cluster.gone + leaving).join(\",\")}", "stop_command", "start_command", "unit",
