@@ -234,14 +234,14 @@ final class HealthGates {
     return function.marks().isNodeGate() && function.marks().covered().isEmpty();
   }
 
-  private static boolean isGate(CheckedFunction function) {
-    return function.marks().has(Mark.Kind.GATE);
+  private static boolean isClusterGate(CheckedFunction function) {
+    return function.marks().has(Mark.Kind.GATE) && !function.marks().isNodeGate();
   }
 
-  /** A gate that calls another one is a preflight, which checks more, unless it can excuse servers that are down. */
+  /** A gate that calls another gate of the cluster is a preflight, which checks more, unless it can excuse servers that are down. */
   private static boolean checksOnlyHealth(CheckedFunction gate) {
     return gate.marks().has(Mark.Kind.EXCUSES)
-        || !Term.of(gate.declaration(), gate.module()).reaches(HealthGates::isGate);
+        || !Term.of(gate.declaration(), gate.module()).reaches(HealthGates::isClusterGate);
   }
 
   private static boolean includes(HealthCheck.Gate outer, HealthCheck.Gate inner) {
