@@ -4,6 +4,7 @@
 # power_on LAYERS NODE...: boots new machines, and writes $WORK/ssh_config.
 power_on() {
   local node
+  LAYERS=$1
   power_off
   rm -rf --one-file-system "$WORK"
   mkdir "$WORK"
@@ -12,10 +13,20 @@ power_on() {
   printf '%s\n' 'User deploy' "IdentityFile $WORK/id" 'IdentitiesOnly yes' "UserKnownHostsFile $WORK/known_hosts" > "$WORK/ssh_config"
   for node in "${@:2}"; do
     personalize "$node"
-    setsid --fork unshare --mount "$HERE/boot" "$WORK/$node" "$TAG-$node" "$1" "$DIR/$DATABASE/repository" \
-      < /dev/null > "$WORK/$node/console.log" 2>&1 9>&-
+    boot "$node"
   done
   for node in "${@:2}"; do await 120 has_booted "$node"; done
+}
+
+boot() {
+  setsid --fork unshare --mount "$HERE/boot" "$WORK/$1" "$TAG-$1" "$LAYERS" "$DIR/$DATABASE/repository" \
+    < /dev/null >> "$WORK/$1/console.log" 2>&1 9>&-
+}
+
+# Kills all its processes at once, and boots it again. This machine's page cache keeps what they hadn't synced.
+lose_power() {
+  await 60 kill_machine "$1"
+  boot "$1"
 }
 
 personalize() {

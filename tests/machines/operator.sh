@@ -19,7 +19,7 @@ upg_exits() {
   timeout 20m tail -n +1 -f -s 0.2 --pid "$UPG_PID" screen || fail "upg hangs"
   wait "$UPG_PID" || status=$?
   expect "upg's exit status" "$status" "$1"
-  if ((status != 0)); then never_says Succeeded; fi
+  if ((status != 0)) && ! is_on_screen 'has failed, and was rolled back'; then never_says Succeeded; fi
 }
 
 # await_run COMMAND...: waits until the command succeeds, while upg runs.

@@ -6,7 +6,7 @@ export PORT=5432
 install_packages() {
   # Patroni creates the cluster.
   put m1 /etc/postgresql-common/createcluster.d/patroni.conf <<< 'create_main_cluster = false'
-  install_old postgresql-15 patroni python3-etcd etcd-server pgbouncer
+  install_old postgresql-15 patroni python3-etcd etcd-server pgbouncer pgbackrest
   on m1 systemctl -q disable --now etcd patroni pgbouncer
   on m1 rm -rf /var/lib/etcd/default
 }
@@ -90,3 +90,105 @@ is_healthy() {
   [[ $(sql "$(leader)" "select string_agg(sync_state, ' ' order by sync_state) from pg_stat_replication") == 'async sync' &&
     $(on m1 patronictl -c /etc/patroni/config.yml show-config) != *pause* ]]
 }
+
+# Gives the cluster what a major upgrade must cope with, and installs conda-forge's PostgreSQL 16. Sets $primary, $candidate, which may be
+# promoted, $reserve, which may not, and the $accepted options of the upgrade. Each machine has its own archive.
+set_up_major_upgrade() {
+  local node conda
+  printf '%s\n' '[patroni]' "$(hosts)" > inventory.ini
+  echo 'password: api-secret' > values.yml
+  primary=$(leader)
+  candidate=$(followers | sed -n 1p)
+  reserve=$(followers | sed -n 2p)
+  reconfigure "$reserve" '$a tags: {nofailover: true}'
+  on m1 patronictl -c /etc/patroni/config.yml edit-config --force --quiet -p wal_level=logical -p shared_preload_libraries=pg_prewarm \
+    -p archive_mode=on -p 'archive_command=test ! -f /srv/archive/15/%f && cp %p /srv/archive/15/%f' \
+    -s 'postgresql.recovery_conf.restore_command=cp /srv/archive/15/%f %p' -s 'slots.cdc={type: logical, database: postgres, plugin: pgoutput}'
+  for node in "$candidate" "$reserve" "$primary"; do
+    on "$node" systemctl stop patroni
+    on "$node" install -d -o postgres /srv/wal /srv/fast /srv/archive /srv/archive/15
+    on "$node" mv /var/lib/postgresql/15/main/pg_wal /srv/wal/15
+    on "$node" ln -s /srv/wal/15 /var/lib/postgresql/15/main/pg_wal
+    on "$node" systemctl start patroni
+    await 90 is_healthy
+  done
+  primary=$(leader)
+  candidate=$(followers | grep -vx "$reserve")
+  sql "$primary" "create tablespace fast location '/srv/fast'"
+  sql "$primary" 'create table pooled tablespace fast as select 0 as n; create index on pooled (n)'
+
+  # The programs have their directory built in.
+  conda=$(download conda postgresql=16.14)
+  for node in "${NODES[@]}"; do
+    tar -C / -c "${conda#/}"/{bin,lib,share} | on "$node" tar -C / -x
+    on "$node" install -d /usr/lib/postgresql/16/bin
+    on "$node" sh -c "ln -s '$conda'/bin/pg_* '$conda'/bin/postgres '$conda'/bin/initdb '$conda'/bin/psql '$conda'/bin/vacuumdb /usr/lib/postgresql/16/bin"
+  done
+  accepted=(--set version=16 --accept old-patroni=test --accept old-replica-method=test --accept loses-slot=test --yes)
+  own_archive=(--set 'archive_command=test ! -f /srv/archive/16/%f && cp %p /srv/archive/16/%f' --set 'restore_command=cp /srv/archive/16/%f %p'
+    --set "archive_setup=mkdir -p /srv/archive/\$VERSION")
+}
+
+# has_only NODE MAJOR: the node has no other version's directories, and nothing keeps its Patroni from starting.
+has_only() {
+  expect "the directories of $1" "$(on "$1" sh -c 'echo /var/lib/postgresql/1?/* /srv/wal/* /srv/fast/*' | sed 's/_[0-9]*$//')" \
+    "/var/lib/postgresql/$2/main /srv/wal/$2 /srv/fast/PG_$2"
+  expect "the drop-ins of $1" "$(on "$1" systemctl show --value --property DropInPaths patroni)" ''
+}
+
+passes_amcheck() {
+  on "$(leader)" /usr/sbin/runuser -u postgres -- env -C / /usr/lib/postgresql/15/bin/pg_amcheck --install-missing --heapallindexed postgres
+}
+
+# strike kill|power STEP: once upg has begun this step or a later one, kills it or cuts the primary's power. A run that has ended is resumed first.
+strike() {
+  local steps='prepare|stop all|pg_upgrade|start read-only|promote|rough statistics|clone|full statistics|health check' attempts=0
+  until is_on_screen "▸ ($2${steps#*"$2"})" && kill -0 "$UPG_PID" 2> /dev/null; do
+    if ! kill -0 "$UPG_PID" 2> /dev/null; then
+      cat screen
+      if is_on_screen Succeeded; then return; fi
+      ((attempts++ < 3)) || fail "the resumes don't reach $2"
+      await 120 has_booted "$primary"
+      start_upg resume --yes --on-failure stop
+    fi
+    sleep 0.1
+  done
+  # The seed picks the moment within the step.
+  sleep "$((SEED % 3)).$((SEED % 10))"
+  echo "(the fault $1 strikes at $2)"
+  if [[ $1 == power ]]; then lose_power "$primary"; else end_upg; fi
+}
+
+end_upg() {
+  kill -s KILL "$UPG_PID" 2> /dev/null || true
+  wait "$UPG_PID" || true
+}
+
+# rolls_back_after kill|power STEP
+rolls_back_after() {
+  start_upg run "${accepted[@]}" "${own_archive[@]}" --on-failure stop
+  strike "$1" "$2"
+  end_upg
+  cat screen
+  await 120 has_booted "$primary"
+  upg 0 rollback --yes
+  says 'health check passes'
+  each has_only 15
+  await 90 is_healthy
+  passes_amcheck
+  primary=$(leader)
+  candidate=$(followers | grep -vx "$reserve")
+}
+
+# Proves that a failover works, and that the former primary returns as a standby.
+fails_over() {
+  local former
+  former=$(leader)
+  await 60 has_standby "$former" sync
+  await 60 kill_machine "$former"
+  await 120 leads "$1"
+  boot "$former"
+  await 180 has_standby "$1" sync
+}
+
+has_standby() { [[ $(sql "$1" "select count(*) from pg_stat_replication where sync_state = '$2'") == 1 ]]; }

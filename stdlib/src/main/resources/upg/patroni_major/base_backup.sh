@@ -6,7 +6,10 @@ remove "$WORK/clone"
 # shellcheck disable=SC2086 # several patterns
 remove_outside "$from_data" $patterns
 touch "$WORK/cloning"
-login replication "$to_bin/pg_basebackup" -w -h "$source_host" -p "$source_port" -D "$WORK/clone" "$@" --wal-method stream --checkpoint fast
+# An earlier attempt may have left the slot.
+login replication "$to_bin/psql" -Xqw -h "$source_host" -p "$source_port" -d replication=true -c "DROP_REPLICATION_SLOT $name" 2> /dev/null || true
+login replication "$to_bin/pg_basebackup" -w -h "$source_host" -p "$source_port" -D "$WORK/clone" "$@" --wal-method stream --checkpoint fast \
+  --create-slot --slot "$name" --label "$name"
 for place in $TABLESPACES; do
   for link in "$WORK"/clone/pg_tblspc/*; do
     if [ "$(readlink "$link")" != "$place/upg-clone" ]; then continue; fi

@@ -7,7 +7,7 @@ if len(sys.argv) == 2:
   print("id", cluster.initialize)
   print("leader", cluster.leader.name if cluster.leader else "")
   sys.exit()
-system_id, saved = sys.argv[2:]
+system_id, saved, commands = sys.argv[2:]
 if cluster.config and cluster.config.data:
   if cluster.initialize == system_id: sys.exit()
   with open(saved + ".new", "w") as file:
@@ -15,6 +15,8 @@ if cluster.config and cluster.config.data:
     file.flush()
     os.fsync(file.fileno())
   os.replace(saved + ".new", saved)
-config = open(saved).read()
+config = json.load(open(saved))
+for section, key, value in json.load(open(commands))["dynamic"] if os.path.exists(commands) else []:
+  config.setdefault("postgresql", {}).setdefault(section, {})[key] = value
 dcs.delete_cluster()
-if not (dcs.initialize(create_new=True, sysid=system_id) and dcs.set_config_value(config)): sys.exit("the DCS refused the new state")
+if not (dcs.initialize(create_new=True, sysid=system_id) and dcs.set_config_value(json.dumps(config))): sys.exit("the DCS refused the new state")

@@ -6,7 +6,7 @@ open_socket() {
   PRIVATE="$PRIVATE -c max_worker_processes=0 -c max_logical_replication_workers=0 -c autovacuum=off"
 }
 upgrade() {
-  old_options="-c config_file=$2 -c data_directory=$1 $PRIVATE $ISOLATED"
+  old_options="-c config_file=$2 -c data_directory=$1 $PRIVATE $ISOLATED -c wal_keep_size=1TB"
   new_options="-c config_file=$4 -c data_directory=$3 $PRIVATE $ISOLATED -c archive_mode=off"
   old_data=$1 new_data=$3
   shift 4

@@ -18,9 +18,9 @@ public record RunPolicy(boolean yes, List<String> approved, OnFailure onFailure,
     List<String> takeOver,
     List<Target> targets) {
   /** For the rollback after a failure. Answers given for the run count only if that was to roll back by itself. */
-  public RunPolicy afterFailure() {
-    return new RunPolicy(yes && onFailure.rollsBack(), List.of(),
-        onFailure.rollsBack() ? new OnFailure(0, false, false) : onFailure,
+  public RunPolicy afterFailure(boolean isAutomatic) {
+    return new RunPolicy(yes && isAutomatic, List.of(),
+        isAutomatic ? new OnFailure(0, false, false) : onFailure,
         format, verbosity, colour, List.of(), targets);
   }
 

@@ -34,7 +34,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** One {@code upg run}, from the text of the playbook to the exit status: prepares it, and is the front end of its {@link RunSession}. */
@@ -48,7 +48,7 @@ public final class CommandLineRun {
   private final Optional<PlanFile> planned;
   private final Clock clock;
   private final RunDisplay display;
-  private final AtomicBoolean rollsBack = new AtomicBoolean();
+  private final AtomicReference<NextRollback> rollback = new AtomicReference<>(NextRollback.NONE);
   /** Once the run has begun. */
   private Optional<RunFiles> folder = Optional.empty();
 
@@ -113,8 +113,8 @@ public final class CommandLineRun {
     return compile(store, rollout)
         .map(compilation -> preparation.execute(compilation, search, (bound, target, signals) -> {
           int status = run(bound, target, signals, store, rollout, Optional.empty());
-          if (rollsBack.get()) {
-            new Rollback(this, store, bound, target, signals).afterFailure(folder.orElseThrow());
+          if (rollback.get() != NextRollback.NONE) {
+            new Rollback(this, store, bound, target, signals).afterFailure(folder.orElseThrow(), rollback.get() == NextRollback.AUTOMATIC);
           }
           return status;
         })).orElse(Exit.REFUSED);
@@ -212,7 +212,7 @@ public final class CommandLineRun {
           if (!onlyRestores()) {
             begun.accept(run);
           }
-        }, rollsBack));
+        }, rollback));
     var result = session.execute();
     if (isOnlyHarmful()) {
       // Either way, the command's own work has not started.

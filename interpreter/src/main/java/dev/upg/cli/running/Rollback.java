@@ -63,14 +63,14 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
     return original.preparation().options();
   }
 
-  /** After the operator has chosen it at the prompt, or with {@code --on-failure}. */
-  void afterFailure(RunFiles run) {
+  /** @param isAutomatic false if the operator has chosen it at the prompt */
+  void afterFailure(RunFiles run, boolean isAutomatic) {
     environment().out().flush();
     display().progress("\n");
     try {
       int status = execute(Continuation.of(run, true, false, false),
-          new RollbackRequest(Map.of(), List.of(), Optional.empty(), options().policy().afterFailure(),
-              new AtomicBoolean(options().policy().onFailure().rollsBack())));
+          new RollbackRequest(Map.of(), List.of(), Optional.empty(), options().policy().afterFailure(isAutomatic),
+              new AtomicBoolean(isAutomatic)));
       display().hint("Run " + run.name() + " has failed, and "
           + (status == Exit.FINE ? "was rolled back." : "its rollback is not complete."));
     } catch (IOException e) {

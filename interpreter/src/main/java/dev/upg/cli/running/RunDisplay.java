@@ -115,6 +115,10 @@ abstract sealed class RunDisplay {
     return Optional.empty();
   }
 
+  boolean promptsOnFailure() {
+    return false;
+  }
+
   /** As for a question the live lines stay away: they would erase the prompt. */
   final PassphrasePrompt passphrases() {
     return new PassphrasePrompt(Environment.hiddenLines(), this::ask, this::answered);
@@ -197,6 +201,11 @@ abstract sealed class RunDisplay {
       var shell = new NodeShell(bound.addresses(), sshConfig, practice,
           environment.variable().apply("SHELL").orElse("sh"), view::note, () -> ask(""), this::answered);
       return typed().map(person -> new FailurePrompt(person, view::note, shell, rollBack));
+    }
+
+    @Override
+    boolean promptsOnFailure() {
+      return typed().isPresent();
     }
 
     @Override

@@ -23,22 +23,24 @@ import dev.upg.show.evidence.EvidenceFile;
 import dev.upg.show.notify.Notices;
 import dev.upg.show.view.RunLog;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
  * Connects a run to the terminal, signals, its log, its evidence and webhooks.
  *
  * @param begun is told when the run has its folder and the cluster
- * @param rollsBack is set if a rollback is to follow
+ * @param rollback is set if one is to follow
  */
 record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay display, Clock clock, Bound bound,
-    RunTarget target, StopSignals signals, Consumer<RunFiles> begun, AtomicBoolean rollsBack) implements FrontEnd {
+    RunTarget target, StopSignals signals, Consumer<RunFiles> begun, AtomicReference<NextRollback> rollback) implements FrontEnd {
   @Override
   public void show(List<Diagnostic> diagnostics) {
     display.tell(diagnostics);
@@ -105,6 +107,7 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
     private final EvidenceFile evidence;
     private final Notices notices;
     private BooleanSupplier canRollBack = () -> false;
+    private Supplier<Optional<Instant>> deadline = Optional::empty;
     private UnaryOperator<String> mask = UnaryOperator.identity();
 
     Outputs(RunFiles folder) throws IOException {
@@ -138,7 +141,7 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
           .failurePolicy(() -> folder.isReadOnly()
               ? Optional.empty()
               : display.failurePolicy(bound, target.sshConfig(), target.practice().isPresent(),
-                  () -> rollsBack.set(true)));
+                  () -> rollback.set(NextRollback.CHOSEN)));
       boolean yes = options.policy().yes();
       var question = new Question(yes, display.typed(), approved(), text -> notices.asked(clock.now(), text));
       return new Operator(System.getProperty("user.name") + "@" + ThisProcess.machine(), question, yes,
@@ -149,7 +152,7 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
     @Override
     public void on(RunEvent event) {
       var seen = event instanceof RunEvent.RunEnded end ? beforeRollback(end) : event;
-      if (event instanceof RunEvent.RunEnded end && !rollsBack.get()) {
+      if (event instanceof RunEvent.RunEnded end && rollback.get() == NextRollback.NONE) {
         target.measurements().get().forEach(measurement -> on(new RunEvent.Measured(end.at(), measurement.name(),
             measurement.title(), measurement.total(), measurement.parts())));
         target.remarks().get().forEach(remark -> on(new RunEvent.Said(end.at(), Optional.empty(), remark)));
@@ -163,18 +166,27 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
 
     /** If a rollback follows, there is nothing to type. */
     private RunEvent beforeRollback(RunEvent.RunEnded end) {
-      boolean isWanted = rollsBack.get() || options.policy().onFailure().rollsBack();
-      rollsBack.set(isWanted && end.outcome() == RunEvent.Outcome.FAILED && end.waitingFor().isEmpty()
-          && canRollBack.getAsBoolean());
-      return rollsBack.get()
+      if (end.outcome() != RunEvent.Outcome.FAILED || end.waitingFor().isPresent() || !canRollBack.getAsBoolean()) {
+        rollback.set(NextRollback.NONE);
+      } else if (options.policy().onFailure().rollsBack() || endsDowntime(end)) {
+        rollback.set(NextRollback.AUTOMATIC);
+      }
+      return rollback.get() != NextRollback.NONE
           ? new RunEvent.RunEnded(end.at(), end.outcome(), end.took(),
               end.status().map(status -> status.with(List.of())), end.nodes(), end.unchanged(), end.waitingFor())
           : end;
     }
 
+    /** A limited downtime outlasts the run only if the operator has said so. */
+    private boolean endsDowntime(RunEvent.RunEnded end) {
+      boolean isUnattended = options.policy().onFailure().asks() && !display.promptsOnFailure();
+      return deadline.get().filter(last -> isUnattended || !end.at().isBefore(last)).isPresent();
+    }
+
     @Override
     public RunEvent.Outcome execute(Run run) {
       canRollBack = run::canRollBack;
+      deadline = run::deadline;
       credentials().forEach(run::mask);
       mask = run::hideSecrets;
       return display.execute(run, signals);

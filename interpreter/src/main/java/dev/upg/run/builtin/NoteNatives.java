@@ -4,6 +4,7 @@ import dev.upg.language.value.Value;
 import dev.upg.run.eval.Doubts;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
+import dev.upg.run.state.Downtime;
 import dev.upg.run.state.Notes;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,11 @@ final class NoteNatives {
     natives.put("service._is_before_retry", call -> Value.bool(call.isNotedBeforeRetry(call.text(0))));
     natives.put("service._is_first", call -> Value.bool(call.first(call.text(0), call.text(1)).equals(call.text(1))));
     natives.put("service.playbook_name", call -> Value.text(call.playbook(call.text(0))));
+    natives.put("service.limit_downtime", call -> new Value.Time(call.downtime().limit(call.now(), call.duration(0))));
+    natives.put("service.fall_back_without", call -> {
+      call.note(Downtime.fallbackKey(call.node(0).name()), call.optional(1).map(Value::show).orElse(""));
+      return Value.NOTHING;
+    });
     natives.put("service._run_name", call -> Value.text(call.runName()));
     natives.put("service.is_guessed", call -> Value.bool(call.doubts().isGuessed(call.node(0), call.text(1))));
     natives.put("service._report_candidates", call -> {

@@ -15,6 +15,7 @@ import dev.upg.run.event.ObtainedSecrets;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
+import dev.upg.run.state.Downtime;
 import dev.upg.run.state.Notes;
 import dev.upg.run.state.Position;
 import dev.upg.transport.host.Endpoint;
@@ -289,6 +290,10 @@ public final class NativeCall {
     var stored = frame.reporter().hideSecrets(key);
     return frame.program().earlier().apply(node.name()).filter(note -> note.key().equals(stored))
         .map(Discovery.Earlier::value).findFirst();
+  }
+
+  public Downtime downtime() {
+    return frame.ledger().notes().downtime();
   }
 
   public boolean isNotedBeforeRetry(String key) {

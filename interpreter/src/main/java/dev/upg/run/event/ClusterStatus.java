@@ -158,12 +158,17 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
           options.stream().filter(option -> !option.isNeeded()).map(option -> adding.apply("or", option))).toList();
     }
 
+    public static List<Command> toResume(String resume, String remark, List<Option> options) {
+      return new Command("continue", resume, remark)
+          .with(options.stream().filter(option -> option.fallback().isEmpty()).toList());
+    }
+
     /** Of a run that can be resumed. */
     public static List<Command> toContinue(String resume, String remark, Optional<Command> rollback, String abort,
         List<Option> options) {
-      return Stream.of(new Command("continue", resume, remark).with(options).stream(), rollback.stream(),
-          Stream.of(new Command("restore", abort, "restores settings and abandons the run"))).flatMap(some -> some)
-          .toList();
+      return Stream.of(toResume(resume, remark, options).stream(), rollback.stream(),
+          Stream.of(new Command("restore", abort, "restores settings and abandons the run")),
+          options.stream().flatMap(option -> option.toFallBack(abort))).flatMap(some -> some).toList();
     }
   }
 
@@ -171,8 +176,14 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
    * An option that leads past the failure that ended a run.
    *
    * @param isNeeded whether the command would fail the same way without it
+   * @param fallback if it is no option of a resume: the command that follows the abort. Both take the option
    */
-  public record Option(String text, String remark, boolean isNeeded) {
+  public record Option(String text, String remark, boolean isNeeded,
+      @JsonField(written = Written.IF_SET) Optional<String> fallback) {
+    public Option(String text, String remark, boolean isNeeded) {
+      this(text, remark, isNeeded, Optional.empty());
+    }
+
     public static final Option RERUN = new Option("--rerun", "repeats the commands before the failure", false);
     public static final Option RERUN_SKIPPED = new Option("--rerun", "repeats the command despite `on resume skip`",
         true);
@@ -187,8 +198,14 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
           .orElse(others);
     }
 
-    public static Option givingUp(String node) {
-      return new Option("--give-up " + ShellQuote.word(node) + " --reason TEXT", "if it is dead for good", false);
+    public static Option givingUp(String node, Optional<String> fallback) {
+      var remark = fallback.isEmpty() ? "if it is dead for good" : "if " + node + " is dead for good; the others need it";
+      return new Option("--give-up " + ShellQuote.word(node) + " --reason TEXT", remark, false, fallback);
+    }
+
+    public Stream<Command> toFallBack(String abort) {
+      return fallback.stream().flatMap(
+          next -> Stream.of(new Command("or", abort + " " + text, remark), new Command("then", next + " " + text, "")));
     }
   }
 

@@ -5,6 +5,7 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
+import dev.upg.language.value.Show;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
@@ -17,6 +18,7 @@ import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Position;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -130,13 +132,19 @@ final class Decisions {
     var diagnostic = failure.diagnostic();
     var node = failure.node().or(frame::node);
     var known = node.flatMap(name -> program.bound().nodes().filter(one -> one.name().equals(name)).findFirst());
+    boolean isLost = known.map(program.bound()::address).filter(ledger.jobs()::isLost).isPresent();
+    boolean needsFallback = isLost && node.flatMap(ledger.notes().downtime()::fallbackWithout).isPresent();
     var matter = new FailurePolicy.Matter(diagnostic, known, canSkip(statement) && !failure.isGuard(),
-        known.map(program.bound()::address).filter(ledger.jobs()::isLost).isPresent(),
+        isLost && !needsFallback,
         ledger.recording().resumeOptions(), ledger.state().wayBack(),
         ledger.state().titles(ledger.state().mayBeDown().stream().filter(name -> !ledger.isGivenUp(name)).toList()),
         ledger.state().files(),
         stopped.get());
-    var decision = askPolicy(matter, frame.node());
+    var deadline = ledger.notes().downtime().deadline()
+        .filter(_ -> !needsFallback && matter.wayBack().filter(way -> way.obstacle().isEmpty()).isPresent());
+    var decision = deadline.isPresent()
+        ? askUntil(deadline.get(), matter, frame.node())
+        : askPolicy(matter, frame.node());
     var shown = Lines.oneLine(statement.span().text());
     Consumer<RunEvent.Decision> report = choice -> run.reporter()
         .report(now -> new RunEvent.Decided(now, frame.node(), shown, choice, decision.reason()));
@@ -179,6 +187,23 @@ final class Decisions {
       throw Failure.of(Diagnostic
           .failed(Code.JOURNAL, "Can't read the journal: " + e.getMessage(), program.title(), "can't retry without it")
           .help("Check this machine's disk, then run `upg resume`."));
+    }
+  }
+
+  /** Without an answer by the deadline, the run stops, so that it can be rolled back. */
+  private FailurePolicy.Decision askUntil(Instant deadline, FailurePolicy.Matter matter, Optional<String> node) {
+    var left = Duration.between(run.clock().now(), deadline);
+    if (!left.isPositive()) {
+      return FailurePolicy.Decision.STOP;
+    }
+    run.reporter().report(now -> new RunEvent.Said(now, node,
+        "The cluster is down. Without an answer, upg rolls back in " + Show.duration(left.withNanos(0))));
+    var asking = Thread.currentThread();
+    try (var _ = run.clock().every(left, asking::interrupt)) {
+      return askPolicy(matter, node);
+    } finally {
+      // The alarm may have come together with the answer.
+      Thread.interrupted();
     }
   }
 

@@ -70,7 +70,8 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
         : Stream
             .of(Stream
                 .of(new Command("restore", abort, "tries again to restore the settings; or restore them manually")),
-                new Command("continue", resume, remark).with(options).stream(), rollback.stream())
+                Command.toResume(resume, remark, options).stream(), rollback.stream(),
+                options.stream().flatMap(option -> option.toFallBack(abort)))
             .flatMap(some -> some).toList();
   }
 

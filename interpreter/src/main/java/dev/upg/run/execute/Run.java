@@ -238,8 +238,13 @@ public final class Run implements Stoppable {
 
   /** Whether it has changed nodes that its playbook's rollback can return. */
   public boolean canRollBack() {
-    return !permit.clusterLost() && !recording.aborting()
+    return !permit.clusterLost() && !recording.aborting() && !failure.needsFallback()
         && ledger.state().wayBack().filter(way -> way.obstacle().isEmpty()).isPresent();
+  }
+
+  /** When the cluster's downtime must end, if the playbook has limited it. */
+  public Optional<Instant> deadline() {
+    return ledger.notes().downtime().deadline();
   }
 
   /** Why it didn't succeed. */

@@ -8,19 +8,21 @@ import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.event.Cause;
-import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Option;
+import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.Reporter;
-import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Recording;
+import dev.upg.transport.host.ShellQuote;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Why a run didn't succeed, if it didn't, and what leads past that. */
@@ -82,9 +84,29 @@ final class RunFailure {
         .filter(node -> ledger.jobs().isLost(node.getValue()) && !ledger.isGivenUp(node.getKey()))
         .map(Map.Entry::getKey).toList();
     // Several nodes that are unreachable at once are more likely cut off than dead.
-    var giveUp = lost.size() == 1 ? Stream.of(Option.givingUp(lost.getFirst())) : Stream.<Option>empty();
+    var dead = Stream.concat(lost.stream().filter(_ -> lost.size() == 1),
+        bound.addresses().keySet().stream().filter(node -> ledger.isGivenUp(node) && fallback(node).isPresent()));
+    var giveUp = dead.map(node -> Option.givingUp(node, fallback(node)));
     options = Stream.concat(cause.resumeOption().or(nodeFailures::option).stream(), giveUp).toList();
     report(nodeFailures.beside(cause.diagnostic()));
+  }
+
+  private Optional<String> fallback(String node) {
+    return ledger.notes().downtime().fallbackWithout(node)
+        .map(playbook -> "upg run " + playbook + inventoryOptions() + recording.secretOptions());
+  }
+
+  private String inventoryOptions() {
+    var facts = ledger.state().opened().map(Entry.Opened::facts).orElse(Map.of());
+    var inventories = Entry.Opened.under("inventory ", facts).values().stream()
+        .map(file -> " -i " + ShellQuote.word(file));
+    var sshConfig = Stream.ofNullable(facts.get("ssh-config")).map(file -> " --ssh-config " + ShellQuote.word(file));
+    return Stream.concat(inventories, sshConfig).collect(Collectors.joining());
+  }
+
+  /** Whether a node is lost that a rollback needs. */
+  boolean needsFallback() {
+    return options.stream().anyMatch(option -> option.fallback().isPresent());
   }
 
   void report(Diagnostic diagnostic) {

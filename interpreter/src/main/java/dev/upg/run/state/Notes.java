@@ -19,6 +19,7 @@ public final class Notes {
   private final Set<String> failingNodes = new CopyOnWriteArraySet<>();
   /** Not journaled: each process probes its nodes afresh. */
   private final Set<String> passingAgain = ConcurrentHashMap.newKeySet();
+  private final Downtime downtime = new Downtime(this);
   private volatile Optional<Notes> leader = Optional.empty();
 
   /** A value, and whether an earlier process of the run wrote it. */
@@ -120,6 +121,10 @@ public final class Notes {
 
   public boolean isBeforeRetry(String key) {
     return beforeRetry.contains(key) || leader.filter(others -> others.isBeforeRetry(key)).isPresent();
+  }
+
+  public Downtime downtime() {
+    return downtime;
   }
 
   public Optional<Note> get(String key) {

@@ -107,6 +107,9 @@ final class MajorUpgrade implements AutoCloseable {
   private List<String> unattended(List<String> arguments) {
     var line = new ArrayList<>(arguments);
     line.addAll(List.of("--yes", "--set-file", "login.yml"));
+    if (List.of("run", "resume").contains(line.getFirst()) && !line.contains("--on-failure")) {
+      line.addAll(List.of("--on-failure", "stop"));
+    }
     return line;
   }
 

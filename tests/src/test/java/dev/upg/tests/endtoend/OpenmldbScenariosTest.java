@@ -21,9 +21,12 @@ final class OpenmldbScenariosTest extends Scenarios {
         every 5s timeout 5m
       """;
 
-  /** With {@code components}, the nameserver that dies is no member of the run. */
+  /**
+   * With {@code components}, the nameserver that dies is no member of the run. It dies after the leader changes: within one, it is a race
+   * whether its successor lifts the fence too early, which {@link OpenmldbLostWritesTest} covers.
+   */
   OpenmldbScenariosTest() {
     super(new Database("openmldb", "tablet-2", List.of("--limit", "tablet-2", "--set", "components=tablet"),
-        "tablet-3", "nameserver-1", Pattern.compile("/ChangeLeader "), FAILOVER));
+        "tablet-3", "nameserver-1", Pattern.compile("/ChangeLeader "), Pattern.compile("step started: stop"), FAILOVER));
   }
 }

@@ -104,12 +104,13 @@ final class PatroniMajorUpgradeTest {
     try (var major = new MajorUpgrade(folder)) {
       // PostgreSQL 15 has removed the column and the setting. `pg_upgrade --check` accepts the view.
       major.sql("CREATE TABLE handlers (name regproc); CREATE EXTENSION citext");
-      major.sql("CREATE VIEW monitor AS SELECT datlastsysoid FROM pg_database");
+      // Like a part of an extension's older version, the view is in no ordinary dump.
+      major.sql("CREATE VIEW monitor AS SELECT datlastsysoid FROM pg_database; ALTER EXTENSION citext ADD VIEW monitor");
       major.shell("pg-2", "echo \"stats_temp_directory = 'pg_stat_tmp'\" >> data/postgresql.base.conf");
       assertSays(major.expect(3, major.upgrade()), "[upgrade-check]", "public.handlers.name");
       major.sql("DROP TABLE handlers");
       assertSays(major.expect(3, RESUME), "[schema-trial]", "datlastsysoid");
-      major.sql("DROP VIEW monitor");
+      major.sql("ALTER EXTENSION citext DROP VIEW monitor; DROP VIEW monitor");
       assertSays(major.expect(3, RESUME), "pg-2:", "[rejected-configuration]", "stats_temp_directory");
       // All hosts load their libraries from there, but the primary's trial has passed.
       major.shell("pg-2",
@@ -127,7 +128,8 @@ final class PatroniMajorUpgradeTest {
       major.cluster().control().inject("never-starts", "pg-1");
       var failure = major.expect(3, major.run("major-upgrade", "version=15", "after_each=touch resumed"));
       System.out.println(failure);
-      assertSays(failure, "PostgreSQL 15 didn't start on pg-1", "upg rollback");
+      assertSays(failure, "PostgreSQL 15 didn't start on pg-1", "total outage", "upg rollback");
+      assertFalse(failure.contains("start Patroni"), failure);
       assertFalse(Files.exists(major.home("pg-1").resolve("resumed")));
 
       // Without its link, the new directory may be anybody's. The stale process ID is etcd's.
@@ -142,6 +144,48 @@ final class PatroniMajorUpgradeTest {
       assertTrue(Files.exists(major.home("pg-1").resolve("resumed")));
       assertEquals(before, Files.readString(major.home("pg-1").resolve("patroni.yml")));
       major.assertOnlyOn(OLD);
+      major.assertNoWriteIsLost();
+    }
+  }
+
+  /** A stopped process stands for a reader that never confirms. */
+  @Test
+  void neitherAReaderNorTheStatisticsKeepThePrimaryFromItsStandby() throws Exception {
+    try (var major = new MajorUpgrade(folder)) {
+      major.sql("""
+          CREATE FUNCTION inner_key(int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT 1';
+          CREATE FUNCTION search_key(n int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN inner_key(n); END';
+          CREATE TABLE broken AS SELECT generate_series(1, 10000) AS n; CREATE INDEX ON broken (search_key(n)); DROP FUNCTION inner_key""");
+      major.shell("pg-1", """
+          mkdir received
+          PGPASSWORD=$(cat "$SHARED/password") postgresql-14/bin/pg_receivewal -n -D received -h "$ADDRESS" -p "$SQL_PORT" -U replicator \
+            > /dev/null 2>&1 < /dev/null &
+          until [ -n "$(ls received)" ]; do sleep 0.1; done
+          kill -STOP $!
+          echo $! > reader""");
+      // The clone's Patroni starts late, and meanwhile the primary removes its old WAL.
+      assertTrue(major.kill(major.upgrade(), at("make the clone a standby")));
+      major.shell("pg-1", "kill -KILL $(cat reader); grep -q 'disconnected the reader replicator' '" + folder + "'/.upg/runs/*/run.log");
+      for (int segment = 0; segment < 12; segment++) {
+        major.sql("SELECT pg_create_restore_point('busy'), pg_switch_wal()");
+      }
+      major.sql("CHECKPOINT");
+      assertSays(major.expect(0, RESUME), "ANALYZE failed: broken in postgres");
+      assertEquals("pg-2", major.sql("SELECT application_name FROM pg_stat_replication"));
+      assertEquals("ledger", major.sql("SELECT DISTINCT tablename FROM pg_stats WHERE schemaname = 'public'"));
+      assertEquals("pg_2", major.sql("SELECT slot_name FROM pg_replication_slots"));
+      assertEquals("", major.shell("pg-1", "\"$PRACTICE/settings\" | sed -n /ignore_slots/p"));
+      major.assertNoWriteIsLost();
+    }
+  }
+
+  @Test
+  void aCloneThatCannotStreamFailsWithItsLog() throws Exception {
+    try (var major = new MajorUpgrade(folder)) {
+      major.cluster().control().inject("never-starts", "pg-2");
+      assertSays(major.expect(3, major.upgrade()), "pg-2 doesn't stream", "postgres is damaged", "upg_clone");
+      major.cluster().control().heal("never-starts", "pg-2");
+      major.expect(0, RESUME);
       major.assertNoWriteIsLost();
     }
   }
@@ -257,8 +301,6 @@ final class PatroniMajorUpgradeTest {
       major.expect(0, givingUp("pg-2", RESUME));
 
       major.reachAllBut();
-      major.shell("pg-2", "\"$PRACTICE/start-patroni\"");
-      major.cluster().awaitHealthy();
       major.expect(0, major.run("major-rollback"));
       major.assertOnlyOn(OLD);
       major.assertNoWriteIsLost();
@@ -292,6 +334,7 @@ final class PatroniMajorUpgradeTest {
       assertTrue(major.kill(major.upgrade(), at("/restart")));
       major.crash("pg-1");
       major.reachAllBut("pg-1");
+      assertSays(major.expect(3, RESUME), "total outage", "upg abort --give-up pg-1", "major-fallback.upg --set lose_writes");
       assertSays(major.expect(2, givingUp("pg-1", ROLLBACK)), "patroni/major-fallback");
       major.expect(3, givingUp("pg-1", List.of("abort")));
       major.expect(0, givingUp("pg-1", major.run("major-fallback", "lose_writes=true")));
@@ -312,6 +355,8 @@ final class PatroniMajorUpgradeTest {
           "postgresql-14/bin/pg_controldata data | sed -n 's/^Latest checkpoint.s NextXID: *0://p'");
       var before = major.sql("SELECT count(*), max(id) FROM ledger WHERE xmin::text::int < " + next);
       major.sql("CREATE TABLE since (id int)");
+      // PostgreSQL 14 doesn't know this setting.
+      major.sql("ALTER SYSTEM SET recovery_prefetch = off");
       assertSays(major.expect(3, major.run("major-fallback")), "set `lose_writes`");
 
       System.out.println(major.expect(0, major.run("major-fallback", "lose_writes=true")));

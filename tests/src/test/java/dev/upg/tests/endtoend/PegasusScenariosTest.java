@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 /** The {@link Scenarios} for Pegasus. They strike while the secondaries are dropped, with repair suspended. */
 @Thorough
 final class PegasusScenariosTest extends Scenarios {
+  private static final Pattern DRAINING = Pattern.compile("DOWNGRADE_TO_INACTIVE");
   private static final String FAILOVER = """
       playbook "Wait for a failover"
       use pegasus
@@ -23,6 +24,6 @@ final class PegasusScenariosTest extends Scenarios {
 
   PegasusScenariosTest() {
     super(new Database("pegasus", "replica-1", List.of("--limit", "replica-1"), "replica-4", "meta-1",
-        Pattern.compile("DOWNGRADE_TO_INACTIVE"), FAILOVER));
+        DRAINING, DRAINING, FAILOVER));
   }
 }

@@ -35,10 +35,11 @@ abstract class Scenarios {
    * @param second another data server
    * @param leader the server that leads the metadata at the start
    * @param critical matches the log once the turn has changed the cluster's settings and is moving its load
+   * @param leaderDiesAt matches the log when the leader is to die
    * @param failover a playbook that waits until the dead server {@code dead} leads nothing
    */
   record Database(String name, String first, List<String> options, String second, String leader, Pattern critical,
-      String failover) {}
+      Pattern leaderDiesAt, String failover) {}
 
   Scenarios(Database database) {
     this.database = database;
@@ -95,7 +96,7 @@ abstract class Scenarios {
   @Test
   void metadataLeaderDies() throws Exception {
     try (var stage = stage()) {
-      var ended = disturb(stage, _ -> stage.crash(database.leader()));
+      var ended = stage.disturb(limitedUpgrade(stage), database.leaderDiesAt(), _ -> stage.crash(database.leader()));
       stage.start(database.leader());
       if (ended.status() != 0) {
         assertEquals(FAILED, ended.status(), stage::output);
@@ -126,8 +127,11 @@ abstract class Scenarios {
   }
 
   private UpgOverSsh.Ended disturb(ScenarioStage stage, UpgOverSsh.Disturbance disturbance) throws Exception {
-    return stage.disturb(stage.job("upgrade", database.options().toArray(String[]::new)), database.critical(),
-        disturbance);
+    return stage.disturb(limitedUpgrade(stage), database.critical(), disturbance);
+  }
+
+  private List<String> limitedUpgrade(ScenarioStage stage) {
+    return stage.job("upgrade", database.options().toArray(String[]::new));
   }
 
   private static void repair(ScenarioStage stage, String server) throws Exception {
