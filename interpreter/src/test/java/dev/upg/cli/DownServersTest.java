@@ -43,6 +43,16 @@ final class DownServersTest extends CommandsInFolder {
   }
 
   @Test
+  void aPlaybookWithoutAVariableDoesNotEraseIt() throws IOException {
+    var first = StoredCluster.runName(upg("run"));
+    Files.delete(folder.resolve("kv-2"));
+    write("b.upg", PLAYBOOK.replace("DIR", folder.toString()).replace(" unit: string?;", "")
+        .replace(":${node.unit ?? \"-\"}", ""));
+    assertEnds(run("run", "b.upg", "-i", "hosts.ini"), 0, "srv:2 ");
+    assertEnds(upg("run"), 0, "unit=own (from run " + first + ")", "srv:2:own");
+  }
+
+  @Test
   void whatARunningServerNoLongerHasDoesNotComeBack() throws IOException {
     upg("run");
     write("kv-2", "home=srv\nuser=kv\n");

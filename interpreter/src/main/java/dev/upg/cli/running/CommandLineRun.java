@@ -114,7 +114,8 @@ public final class CommandLineRun {
         .map(compilation -> preparation.execute(compilation, search, (bound, target, signals) -> {
           int status = run(bound, target, signals, store, rollout, Optional.empty());
           if (rollback.get() != NextRollback.NONE) {
-            new Rollback(this, store, bound, target, signals).afterFailure(folder.orElseThrow(), rollback.get() == NextRollback.AUTOMATIC);
+            new Rollback(this, store, bound, target, signals).afterFailure(folder.orElseThrow(),
+                rollback.get() == NextRollback.AUTOMATIC);
           }
           return status;
         })).orElse(Exit.REFUSED);

@@ -40,7 +40,8 @@ import java.util.function.UnaryOperator;
  * @param rollback is set if one is to follow
  */
 record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay display, Clock clock, Bound bound,
-    RunTarget target, StopSignals signals, Consumer<RunFiles> begun, AtomicReference<NextRollback> rollback) implements FrontEnd {
+    RunTarget target, StopSignals signals, Consumer<RunFiles> begun,
+    AtomicReference<NextRollback> rollback) implements FrontEnd {
   @Override
   public void show(List<Diagnostic> diagnostics) {
     display.tell(diagnostics);

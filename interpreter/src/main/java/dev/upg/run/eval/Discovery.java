@@ -92,6 +92,8 @@ public final class Discovery {
   private static final String GUESSED = "guessed";
   /** In a note: the inventory's group. Another database's playbook may have the same name for its own. */
   private static final String GROUP = "@group";
+  /** In a note: the variables that its playbook has. It says nothing of others. */
+  private static final String DECLARED = "@declared";
 
   private final CheckedProgram.Group group;
   private final Expression.Lambda lambda;
@@ -243,6 +245,9 @@ public final class Discovery {
       corrections.keySet().retainAll(guesses(texts));
       corrections.keySet().removeAll(guesses(own));
       add(node, texts, corrections, ownOrigin);
+      records(node).forEach(run -> add(node, texts, undeclaredIn(record.get(), decode(run.value())),
+          new Origin("run " + run.run(), false)));
+      add(node, texts, undeclaredIn(record.get(), own), ownOrigin);
       return texts;
     }
     var peers = ofPeers(node, down);
@@ -290,9 +295,20 @@ public final class Discovery {
   }
 
   private Optional<Earlier> recorded(Value.NodeRef node) {
-    return frame.program().earlier().apply(node.name())
-        .filter(note -> note.isOf(node.name(), inventoryGroup()))
-        .findFirst();
+    return records(node).findFirst();
+  }
+
+  private Stream<Earlier> records(Value.NodeRef node) {
+    return frame.program().earlier().apply(node.name()).filter(note -> note.isOf(node.name(), inventoryGroup()));
+  }
+
+  /** Those of these values that the record's playbook didn't look for. Guesses are left out. */
+  private Map<String, String> undeclaredIn(Earlier record, Map<String, String> texts) {
+    var declared = decode(record.value()).get(DECLARED);
+    var some = new LinkedHashMap<>(texts);
+    some.keySet().removeIf(name -> declared == null || words(declared).contains(name)
+        || !group.type().variables().containsKey(name) || guesses(texts).contains(name));
+    return some;
   }
 
   /** What the running servers on at least two other hosts agree on. Only those count for which the inventory sets the same variables. */
@@ -332,8 +348,10 @@ public final class Discovery {
     guesses(texts).forEach(name -> origins.putIfAbsent(List.of(node.name(), name), new Origin("", true)));
     var kept = texts.entrySet().stream()
         .filter(text -> values.containsKey(text.getKey()) || text.getKey().equals(GUESSES));
+    var about = Stream.of(Map.entry(GROUP, inventoryGroup()),
+        Map.entry(DECLARED, String.join(" ", group.type().variables().keySet())));
     frame.context().interpreter().note(key(node.name()) + group.name(),
-        encode(Stream.concat(kept, Stream.of(Map.entry(GROUP, inventoryGroup()))), frame.reporter()::hideSecrets));
+        encode(Stream.concat(kept, about), frame.reporter()::hideSecrets));
   }
 
   /** Makes these the node's values, and returns them. */

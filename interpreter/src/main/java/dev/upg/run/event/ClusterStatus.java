@@ -199,7 +199,9 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
     }
 
     public static Option givingUp(String node, Optional<String> fallback) {
-      var remark = fallback.isEmpty() ? "if it is dead for good" : "if " + node + " is dead for good; the others need it";
+      var remark = fallback.isEmpty()
+          ? "if it is dead for good"
+          : "if " + node + " is dead for good; the others need it";
       return new Option("--give-up " + ShellQuote.word(node) + " --reason TEXT", remark, false, fallback);
     }
 

@@ -27,6 +27,7 @@ final class OpenmldbScenariosTest extends Scenarios {
    */
   OpenmldbScenariosTest() {
     super(new Database("openmldb", "tablet-2", List.of("--limit", "tablet-2", "--set", "components=tablet"),
-        "tablet-3", "nameserver-1", Pattern.compile("/ChangeLeader "), Pattern.compile("step started: stop"), FAILOVER));
+        "tablet-3", "nameserver-1", Pattern.compile("/ChangeLeader "), Pattern.compile("step started: stop"),
+        FAILOVER));
   }
 }

@@ -105,7 +105,8 @@ final class PatroniMajorUpgradeTest {
       // PostgreSQL 15 has removed the column and the setting. `pg_upgrade --check` accepts the view.
       major.sql("CREATE TABLE handlers (name regproc); CREATE EXTENSION citext");
       // Like a part of an extension's older version, the view is in no ordinary dump.
-      major.sql("CREATE VIEW monitor AS SELECT datlastsysoid FROM pg_database; ALTER EXTENSION citext ADD VIEW monitor");
+      major
+          .sql("CREATE VIEW monitor AS SELECT datlastsysoid FROM pg_database; ALTER EXTENSION citext ADD VIEW monitor");
       major.shell("pg-2", "echo \"stats_temp_directory = 'pg_stat_tmp'\" >> data/postgresql.base.conf");
       assertSays(major.expect(3, major.upgrade()), "[upgrade-check]", "public.handlers.name");
       major.sql("DROP TABLE handlers");
@@ -152,20 +153,23 @@ final class PatroniMajorUpgradeTest {
   @Test
   void neitherAReaderNorTheStatisticsKeepThePrimaryFromItsStandby() throws Exception {
     try (var major = new MajorUpgrade(folder)) {
-      major.sql("""
-          CREATE FUNCTION inner_key(int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT 1';
-          CREATE FUNCTION search_key(n int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN inner_key(n); END';
-          CREATE TABLE broken AS SELECT generate_series(1, 10000) AS n; CREATE INDEX ON broken (search_key(n)); DROP FUNCTION inner_key""");
-      major.shell("pg-1", """
-          mkdir received
-          PGPASSWORD=$(cat "$SHARED/password") postgresql-14/bin/pg_receivewal -n -D received -h "$ADDRESS" -p "$SQL_PORT" -U replicator \
-            > /dev/null 2>&1 < /dev/null &
-          until [ -n "$(ls received)" ]; do sleep 0.1; done
-          kill -STOP $!
-          echo $! > reader""");
+      major.sql(
+          """
+              CREATE FUNCTION inner_key(int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT 1';
+              CREATE FUNCTION search_key(n int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN inner_key(n); END';
+              CREATE TABLE broken AS SELECT generate_series(1, 10000) AS n; CREATE INDEX ON broken (search_key(n)); DROP FUNCTION inner_key""");
+      major.shell("pg-1",
+          """
+              mkdir received
+              PGPASSWORD=$(cat "$SHARED/password") postgresql-14/bin/pg_receivewal -n -D received -h "$ADDRESS" -p "$SQL_PORT" -U replicator \
+                > /dev/null 2>&1 < /dev/null &
+              until [ -n "$(ls received)" ]; do sleep 0.1; done
+              kill -STOP $!
+              echo $! > reader""");
       // The clone's Patroni starts late, and meanwhile the primary removes its old WAL.
       assertTrue(major.kill(major.upgrade(), at("make the clone a standby")));
-      major.shell("pg-1", "kill -KILL $(cat reader); grep -q 'disconnected the reader replicator' '" + folder + "'/.upg/runs/*/run.log");
+      major.shell("pg-1", "kill -KILL $(cat reader); grep -q 'disconnected the reader replicator' '" + folder
+          + "'/.upg/runs/*/run.log");
       for (int segment = 0; segment < 12; segment++) {
         major.sql("SELECT pg_create_restore_point('busy'), pg_switch_wal()");
       }
@@ -334,7 +338,8 @@ final class PatroniMajorUpgradeTest {
       assertTrue(major.kill(major.upgrade(), at("/restart")));
       major.crash("pg-1");
       major.reachAllBut("pg-1");
-      assertSays(major.expect(3, RESUME), "total outage", "upg abort --give-up pg-1", "major-fallback.upg --set lose_writes");
+      assertSays(major.expect(3, RESUME), "total outage", "upg abort --give-up pg-1",
+          "major-fallback.upg --set lose_writes");
       assertSays(major.expect(2, givingUp("pg-1", ROLLBACK)), "patroni/major-fallback");
       major.expect(3, givingUp("pg-1", List.of("abort")));
       major.expect(0, givingUp("pg-1", major.run("major-fallback", "lose_writes=true")));
