@@ -142,8 +142,8 @@ passes_amcheck() {
 
 # strike kill|power STEP: once upg has begun this step or a later one, kills it or cuts the primary's power. A run that has ended is resumed first.
 strike() {
-  local steps='prepare|stop all|pg_upgrade|start read-only|promote|rough statistics|clone|full statistics|health check' attempts=0
-  until is_on_screen "▸ ($2${steps#*"$2"})" && kill -0 "$UPG_PID" 2> /dev/null; do
+  local attempts=0
+  until has_begun "$2" && kill -0 "$UPG_PID" 2> /dev/null; do
     if ! kill -0 "$UPG_PID" 2> /dev/null; then
       cat screen
       if is_on_screen Succeeded; then return; fi
@@ -154,14 +154,20 @@ strike() {
     sleep 0.1
   done
   # The seed picks the moment within the step.
-  sleep "$((SEED % 3)).$((SEED % 10))"
+  sleep "$((SEED / 10 % 2)).$((SEED % 10))"
   echo "(the fault $1 strikes at $2)"
   if [[ $1 == power ]]; then lose_power "$primary"; else end_upg; fi
 }
 
+# The screen has no line for the start of Patroni's pause.
+has_begun() {
+  local steps='prepare|checkpoint|stop all|pg_upgrade|start read-only|promote|rough statistics|clone|full statistics|health check'
+  is_on_screen "▸ ($1${steps#*"$1"})" || { [[ $1 == checkpoint ]] && grep -q 'to apply the pause' "$(find .upg/runs -name run.log | sort | tail -n 1)"; }
+}
+
 end_upg() {
   kill -s KILL "$UPG_PID" 2> /dev/null || true
-  wait "$UPG_PID" || true
+  wait "$UPG_PID" 2> /dev/null || true
 }
 
 # rolls_back_after kill|power STEP

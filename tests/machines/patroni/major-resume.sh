@@ -5,17 +5,15 @@ export IS_ROLLING='' JOB=major-upgrade
 set_up_major_upgrade
 
 start_upg run "${accepted[@]}" "${own_archive[@]}" --on-failure stop
-for step in prepare 'stop all' pg_upgrade 'start read-only' promote clone 'full statistics'; do
+for step in prepare checkpoint 'stop all' pg_upgrade 'start read-only' promote clone 'full statistics'; do
   strike kill "$step"
   strike power "$step"
 done
 wait "$UPG_PID" || true
-if ! is_on_screen Succeeded; then
-  cat screen
-  await 120 has_booted "$primary"
-  await 120 leader
-  upg 0 resume --yes
-fi
+cat screen
+await 120 has_booted "$primary"
+await 120 leader
+is_on_screen Succeeded || upg 0 resume --yes
 passes_amcheck
 fails_over "$(followers | grep -vx "$reserve")"
 JOB=major-finalize upg 0 run --yes

@@ -16,7 +16,7 @@ case \$PWD in *.upg-major) while [ -e /srv/hang ]; do sleep 1; done ;; esac
 END
 done
 
-for step in prepare 'stop all' pg_upgrade 'start read-only'; do
+for step in prepare checkpoint 'stop all' pg_upgrade 'start read-only'; do
   for fault in kill power; do rolls_back_after "$fault" "$step"; done
 done
 

@@ -13,9 +13,12 @@ upgrade() {
   login superuser env -u PGHOST -u PGPORT "$NEW_BIN/pg_upgrade" --link --socketdir "$SOCKET" -U "$(sed -n 1p "$WORK/initdb")" \
     -b "$OLD_BIN" -B "$NEW_BIN" -d "$old_data" -D "$new_data" -o "$old_options" -O "$new_options" "$@" > pg_upgrade.out 2>&1 && return
   {
-    grep -v -e ' ok$' -e '^-*$' -e '^Performing' pg_upgrade.out | tail -n 10
+    grep -v -e ' ok$' -e '^-*$' -e '^Performing' -e '^Consult the last' -e '^the probable cause' pg_upgrade.out | tail -n 10
     find . "$new_data/pg_upgrade_output.d" -maxdepth 3 -name '*.txt' -exec head -n 4 {} + 2> /dev/null
     find . "$new_data/pg_upgrade_output.d" -maxdepth 3 -name 'pg_upgrade*.log' -exec grep -hE -m 2 'ERROR:|FATAL:' {} + 2> /dev/null
+    find . "$new_data/pg_upgrade_output.d" -maxdepth 3 -name 'pg_upgrade_dump_*.log' -exec awk '
+      /^pg_restore: connecting to new database/ { database = $NF }
+      /^pg_restore: from TOC entry/ { sub(/^[^;]*; [0-9]+ [0-9]+ /, ""); sub(/ [^ ]*$/, ""); print "in the database " database ": " $0 }' {} + 2> /dev/null
   } >&2 || true
   return 1
 }

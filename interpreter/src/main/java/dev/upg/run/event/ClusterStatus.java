@@ -179,7 +179,7 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
    * @param fallback if it is no option of a resume: the command that follows the abort. Both take the option
    */
   public record Option(String text, String remark, boolean isNeeded,
-      @JsonField(written = Written.IF_SET) Optional<String> fallback) {
+      Optional<String> fallback) {
     public Option(String text, String remark, boolean isNeeded) {
       this(text, remark, isNeeded, Optional.empty());
     }

@@ -100,7 +100,8 @@ final class RunFailure {
     var facts = ledger.state().opened().map(Entry.Opened::facts).orElse(Map.of());
     var inventories = Entry.Opened.under("inventory ", facts).values().stream()
         .map(file -> " -i " + ShellQuote.word(file));
-    var sshConfig = Stream.ofNullable(facts.get("ssh-config")).map(file -> " --ssh-config " + ShellQuote.word(file));
+    var sshConfig = Optional.ofNullable(facts.get("ssh-config")).stream()
+        .map(file -> " --ssh-config " + ShellQuote.word(file));
     return Stream.concat(inventories, sshConfig).collect(Collectors.joining());
   }
 
