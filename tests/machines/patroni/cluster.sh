@@ -159,9 +159,10 @@ strike() {
   if [[ $1 == power ]]; then lose_power "$primary"; else end_upg; fi
 }
 
-# The screen has no line for the start of Patroni's pause.
+# The screen has no line for the first change, or for the start of Patroni's pause.
 has_begun() {
   local steps='prepare|checkpoint|stop all|pg_upgrade|start read-only|promote|rough statistics|clone|full statistics|health check'
+  [[ $1 != prepare ]] || on "$reserve" test -e /var/lib/postgresql/15/main.upg-major/record || return
   is_on_screen "▸ ($1${steps#*"$1"})" || { [[ $1 == checkpoint ]] && grep -q 'to apply the pause' "$(find .upg/runs -name run.log | sort | tail -n 1)"; }
 }
 

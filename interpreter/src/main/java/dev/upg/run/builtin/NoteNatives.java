@@ -30,7 +30,8 @@ final class NoteNatives {
     natives.put("service._is_before_retry", call -> Value.bool(call.isNotedBeforeRetry(call.text(0))));
     natives.put("service._is_first", call -> Value.bool(call.first(call.text(0), call.text(1)).equals(call.text(1))));
     natives.put("service.playbook_name", call -> Value.text(call.playbook(call.text(0))));
-    natives.put("service.limit_downtime", call -> new Value.Time(call.downtime().limit(call.now(), call.duration(0))));
+    natives.put("service.limit_downtime",
+        call -> new Value.Time(call.downtime().limit(call.now(), call.duration(0), call.text(1))));
     natives.put("service.fall_back_without", call -> {
       call.note(Downtime.fallbackKey(call.node(0).name()), call.optional(1).map(Value::show).orElse(""));
       return Value.NOTHING;

@@ -88,7 +88,17 @@ final class RunFailure {
         bound.addresses().keySet().stream().filter(node -> ledger.isGivenUp(node) && fallback(node).isPresent()));
     var giveUp = dead.map(node -> Option.givingUp(node, fallback(node)));
     options = Stream.concat(cause.resumeOption().or(nodeFailures::option).stream(), giveUp).toList();
-    report(nodeFailures.beside(cause.diagnostic()));
+    report(nodeFailures.beside(explainingDowntime(cause.diagnostic())));
+  }
+
+  /** A command that the downtime's limit has ended has no timeout of its own to raise. */
+  private Diagnostic explainingDowntime(Diagnostic failed) {
+    var notes = failed.notes().stream().filter(note -> !note.name().equals("help")).toList();
+    return ledger.notes().downtime().advice(clock.now())
+        .filter(_ -> failed.code() == Code.COMMAND_TIMED_OUT || failed.code() == Code.WAIT_TIMED_OUT)
+        .map(advice -> new Diagnostic(failed.severity(), failed.code(), failed.title(), failed.at(), failed.related(),
+            notes).help(advice))
+        .orElse(failed);
   }
 
   private Optional<String> fallback(String node) {

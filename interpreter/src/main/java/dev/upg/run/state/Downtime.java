@@ -11,13 +11,15 @@ public final class Downtime {
   private final Notes notes;
   /** Not journaled: an operator who resumes gets the whole time again. */
   private Optional<Instant> deadline = Optional.empty();
+  private String advice = "";
 
   Downtime(Notes notes) {
     this.notes = notes;
   }
 
   /** Starts the time unless it is running, and returns what is left of it. That may be negative. */
-  public synchronized Duration limit(Instant now, Duration limit) {
+  public synchronized Duration limit(Instant now, Duration limit, String whenOver) {
+    advice = whenOver;
     deadline = deadline.or(() -> Optional.of(now.plus(limit)));
     return Duration.between(now, deadline.orElseThrow());
   }
@@ -25,6 +27,11 @@ public final class Downtime {
   /** When a failed run is rolled back without asking, if it still can be. */
   public synchronized Optional<Instant> deadline() {
     return deadline;
+  }
+
+  /** The help of a failure at this time, if the time is up. */
+  public synchronized Optional<String> advice(Instant now) {
+    return deadline.filter(last -> !now.isBefore(last)).map(_ -> advice);
   }
 
   /** The key of the note that {@link #fallbackWithout} reads. */

@@ -90,11 +90,11 @@ final class PatroniMajorUpgradeTest {
       major.shell("pg-2", "rm data-15/mine; rmdir data-15; mv pg_upgrade postgresql-15/bin");
       major.shell("pg-3", "rm data/pg_tblspc/1 data.upg-major/mine; rmdir data.upg-major");
 
-      major.sql("CREATE UNLOGGED TABLE cache (id int)");
+      major.sql("CREATE UNLOGGED TABLE cache (id int); SELECT pg_replication_origin_create('applier')");
       major.sql("CREATE SUBSCRIPTION feed CONNECTION '' PUBLICATION feed WITH (connect = false, slot_name = NONE)");
       major.configure("-s slots.reader.type=physical -s synchronous_mode=true -s synchronous_mode_strict=true");
       assertSays(major.expect(3, major.upgrade()), "[loses-unlogged]", "postgres.cache", "[loses-subscription]",
-          "the slot reader", "[blocks-writes]");
+          "origin applier", "the slot reader", "[blocks-writes]");
       major.assertNoWriteIsLost();
     }
   }
@@ -149,7 +149,7 @@ final class PatroniMajorUpgradeTest {
     }
   }
 
-  /** A stopped process stands for a reader that never confirms. */
+  /** The reader never confirms what it is sent. */
   @Test
   void neitherAReaderNorTheStatisticsKeepThePrimaryFromItsStandby() throws Exception {
     try (var major = new MajorUpgrade(folder)) {
@@ -160,12 +160,18 @@ final class PatroniMajorUpgradeTest {
               CREATE TABLE broken AS SELECT generate_series(1, 10000) AS n; CREATE INDEX ON broken (search_key(n)); DROP FUNCTION inner_key""");
       major.shell("pg-1",
           """
-              mkdir received
-              PGPASSWORD=$(cat "$SHARED/password") postgresql-14/bin/pg_receivewal -n -D received -h "$ADDRESS" -p "$SQL_PORT" -U replicator \
-                > /dev/null 2>&1 < /dev/null &
-              until [ -n "$(ls received)" ]; do sleep 0.1; done
-              kill -STOP $!
-              echo $! > reader""");
+                  cat > reader.py << 'END'
+              import os, time, psycopg2.extras
+              link = psycopg2.connect(host=os.environ["ADDRESS"], port=os.environ["SQL_PORT"], user="replicator",
+                options="-c wal_sender_timeout=0", connection_factory=psycopg2.extras.PhysicalReplicationConnection)
+              cursor = link.cursor()
+              cursor.execute("IDENTIFY_SYSTEM")
+              cursor.start_replication(start_lsn=cursor.fetchone()[2])
+              print(os.getpid(), flush=True)
+              time.sleep(3600)
+              END
+              PGPASSWORD=$(cat "$SHARED/password") /usr/bin/python3 reader.py > reader 2> reader.log < /dev/null &
+              until [ -s reader ]; do kill -0 $!; sleep 0.1; done""");
       // The clone's Patroni starts late, and meanwhile the primary removes its old WAL.
       assertTrue(major.kill(major.upgrade(), at("make the clone a standby")));
       major.shell("pg-1", "kill -KILL $(cat reader); grep -q 'disconnected the reader replicator' '" + folder
@@ -179,6 +185,24 @@ final class PatroniMajorUpgradeTest {
       assertEquals("ledger", major.sql("SELECT DISTINCT tablename FROM pg_stats WHERE schemaname = 'public'"));
       assertEquals("pg_2", major.sql("SELECT slot_name FROM pg_replication_slots"));
       assertEquals("", major.shell("pg-1", "\"$PRACTICE/settings\" | sed -n /ignore_slots/p"));
+      major.assertNoWriteIsLost();
+    }
+  }
+
+  /** The hosts' SSH user is root, and Patroni's is not. */
+  @Test
+  void aStartCommandForAnotherUserIsFoundBeforeThePause() throws Exception {
+    try (var major = new MajorUpgrade(folder)) {
+      var inventory = major.cluster().inventory();
+      var before = Files.readString(inventory);
+      Files.writeString(inventory, before.replace("start_command=", "start_command=AS_USER=;"));
+      var started = major.sql("SELECT pg_postmaster_start_time()");
+      assertSays(major.expect(3, major.upgrade()), "started Patroni on pg-2 as root");
+      assertEquals(started, major.sql("SELECT pg_postmaster_start_time()"));
+      assertEquals("", major.shell("pg-2", "find data -user root"));
+      Files.writeString(inventory, before);
+      major.expect(0, ROLLBACK);
+      major.assertOnlyOn(OLD);
       major.assertNoWriteIsLost();
     }
   }
