@@ -91,20 +91,20 @@ is_healthy() {
     $(on m1 patronictl -c /etc/patroni/config.yml show-config) != *pause* ]]
 }
 
-# Gives the cluster what a major upgrade must cope with, and installs conda-forge's PostgreSQL 16. Sets $primary, $candidate, which may be
-# promoted, $reserve, which may not, and the $accepted options of the upgrade. Each machine has its own archive.
+# Gives the cluster what a major upgrade must cope with, and installs conda-forge's PostgreSQL 16. Sets $PRIMARY, $CANDIDATE, which may be
+# promoted, $RESERVE, which may not, and the $ACCEPTED options of the upgrade. Each machine has its own archive.
 set_up_major_upgrade() {
   local node conda
   printf '%s\n' '[patroni]' "$(hosts)" > inventory.ini
   echo 'password: api-secret' > values.yml
-  primary=$(leader)
-  candidate=$(followers | sed -n 1p)
-  reserve=$(followers | sed -n 2p)
-  reconfigure "$reserve" '$a tags: {nofailover: true}'
+  PRIMARY=$(leader)
+  CANDIDATE=$(followers | sed -n 1p)
+  RESERVE=$(followers | sed -n 2p)
+  reconfigure "$RESERVE" '/^scope:/a tags: {nofailover: true}'
   on m1 patronictl -c /etc/patroni/config.yml edit-config --force --quiet -p wal_level=logical -p shared_preload_libraries=pg_prewarm \
     -p archive_mode=on -p 'archive_command=test ! -f /srv/archive/15/%f && cp %p /srv/archive/15/%f' \
     -s 'postgresql.recovery_conf.restore_command=cp /srv/archive/15/%f %p' -s 'slots.cdc={type: logical, database: postgres, plugin: pgoutput}'
-  for node in "$candidate" "$reserve" "$primary"; do
+  for node in "$CANDIDATE" "$RESERVE" "$PRIMARY"; do
     on "$node" systemctl stop patroni
     on "$node" install -d -o postgres /srv/wal /srv/fast /srv/archive /srv/archive/15
     on "$node" mv /var/lib/postgresql/15/main/pg_wal /srv/wal/15
@@ -112,10 +112,10 @@ set_up_major_upgrade() {
     on "$node" systemctl start patroni
     await 90 is_healthy
   done
-  primary=$(leader)
-  candidate=$(followers | grep -vx "$reserve")
-  sql "$primary" "create tablespace fast location '/srv/fast'"
-  sql "$primary" 'create table pooled tablespace fast as select 0 as n; create index on pooled (n)'
+  PRIMARY=$(leader)
+  CANDIDATE=$(followers | grep -vx "$RESERVE")
+  sql "$PRIMARY" "create tablespace fast location '/srv/fast'"
+  sql "$PRIMARY" 'create table pooled tablespace fast as select 0 as n; create index on pooled (n)'
 
   # The programs have their directory built in.
   conda=$(download conda postgresql=16.14)
@@ -124,8 +124,8 @@ set_up_major_upgrade() {
     on "$node" install -d /usr/lib/postgresql/16/bin
     on "$node" sh -c "ln -s '$conda'/bin/pg_* '$conda'/bin/postgres '$conda'/bin/initdb '$conda'/bin/psql '$conda'/bin/vacuumdb /usr/lib/postgresql/16/bin"
   done
-  accepted=(--set version=16 --accept old-patroni=test --accept old-replica-method=test --accept loses-slot=test --yes)
-  own_archive=(--set 'archive_command=test ! -f /srv/archive/16/%f && cp %p /srv/archive/16/%f' --set 'restore_command=cp /srv/archive/16/%f %p'
+  ACCEPTED=(--set version=16 --accept old-patroni=test --accept old-replica-method=test --accept loses-slot=test --yes)
+  OWN_ARCHIVE=(--set 'archive_command=test ! -f /srv/archive/16/%f && cp %p /srv/archive/16/%f' --set 'restore_command=cp /srv/archive/16/%f %p'
     --set "archive_setup=mkdir -p /srv/archive/\$VERSION")
 }
 
@@ -148,7 +148,7 @@ strike() {
       cat screen
       if is_on_screen Succeeded; then return; fi
       ((attempts++ < 3)) || fail "the resumes don't reach $2"
-      await 120 has_booted "$primary"
+      await 120 has_booted "$PRIMARY"
       start_upg resume --yes --on-failure stop
     fi
     sleep 0.1
@@ -156,13 +156,13 @@ strike() {
   # The seed picks the moment within the step.
   sleep "$((SEED / 10 % 2)).$((SEED % 10))"
   echo "(the fault $1 strikes at $2)"
-  if [[ $1 == power ]]; then lose_power "$primary"; else end_upg; fi
+  if [[ $1 == power ]]; then lose_power "$PRIMARY"; else end_upg; fi
 }
 
 # The screen has no line for the first change, or for the start of Patroni's pause.
 has_begun() {
   local steps='prepare|checkpoint|stop all|pg_upgrade|start read-only|promote|rough statistics|clone|full statistics|health check'
-  [[ $1 != prepare ]] || on "$reserve" test -e /var/lib/postgresql/15/main.upg-major/record || return
+  [[ $1 != prepare ]] || on "$RESERVE" test -e /var/lib/postgresql/15/main.upg-major/record || return
   is_on_screen "▸ ($1${steps#*"$1"})" || { [[ $1 == checkpoint ]] && grep -q 'to apply the pause' "$(find .upg/runs -name run.log | sort | tail -n 1)"; }
 }
 
@@ -173,18 +173,18 @@ end_upg() {
 
 # rolls_back_after kill|power STEP
 rolls_back_after() {
-  start_upg run "${accepted[@]}" "${own_archive[@]}" --on-failure stop
+  start_upg run "${ACCEPTED[@]}" "${OWN_ARCHIVE[@]}" --on-failure stop
   strike "$1" "$2"
   end_upg
   cat screen
-  await 120 has_booted "$primary"
+  await 120 has_booted "$PRIMARY"
   upg 0 rollback --yes
   says 'health check passes'
   each has_only 15
   await 90 is_healthy
   passes_amcheck
-  primary=$(leader)
-  candidate=$(followers | grep -vx "$reserve")
+  PRIMARY=$(leader)
+  CANDIDATE=$(followers | grep -vx "$RESERVE")
 }
 
 # Proves that a failover works, and that the former primary returns as a standby.

@@ -20,10 +20,10 @@ for step in prepare checkpoint 'stop all' pg_upgrade 'start read-only'; do
   for fault in kill power; do rolls_back_after "$fault" "$step"; done
 done
 
-on "$primary" touch /srv/hang
-upg 3 run "${accepted[@]}" "${own_archive[@]}" --set max_pause=1m --accept long-pause=test --on-failure stop
+on "$PRIMARY" touch /srv/hang
+upg 3 run "${ACCEPTED[@]}" "${OWN_ARCHIVE[@]}" --set max_pause=1m --accept long-pause=test --on-failure stop
 says 'total outage.*has failed, and was rolled back'
 never_says 'start Patroni'
 each has_only 15
 passes_amcheck
-fails_over "$candidate"
+fails_over "$CANDIDATE"

@@ -7,7 +7,9 @@ remove "$WORK/clone"
 remove_outside "$from_data" $patterns
 touch "$WORK/cloning"
 # An earlier attempt may have left the slot.
-login replication "$to_bin/psql" -Xqw -h "$source_host" -p "$source_port" -d replication=true -c "DROP_REPLICATION_SLOT $name" 2> /dev/null || true
+if login replication "$to_bin/psql" -Xqw -h "$source_host" -p "$source_port" -d replication=true -c "DROP_REPLICATION_SLOT $name" 2> /dev/null; then
+  echo "dropped the slot $name"
+fi
 login replication "$to_bin/pg_basebackup" -w -h "$source_host" -p "$source_port" -D "$WORK/clone" "$@" --wal-method stream --checkpoint fast \
   --create-slot --slot "$name" --label "$name"
 for place in $TABLESPACES; do

@@ -13,8 +13,9 @@ restart() {
 }
 # A WAL sender exits only once its client has confirmed everything, and some clients never do. Source: WalSndDone in walsender.c.
 disconnect_readers() {
-  { ps -ww -o pid= -o args= --ppid "$(sed -n 1p "$OLD_DATA/postmaster.pid")" || true; } | while read -r pid title; do
-    case $title in *': walsender '*) ;; *) continue ;; esac
+  postmaster=$(sed -n 1p "$OLD_DATA/postmaster.pid")
+  ps -e -ww -o ppid= -o pid= -o args= | while read -r parent pid title; do
+    case "$parent $title" in "$postmaster "*': walsender '*) ;; *) continue ;; esac
     if ! grep -qsx "$pid" "$WORK/senders" && kill -TERM "$pid"; then echo "disconnected the reader ${title#*: walsender }"; fi
   done
 }

@@ -15,12 +15,16 @@ start() {
   options="-b -c config_file=$(config_of "$2") -c data_directory=$WORK/$2 $PRIVATE $ISOLATED -c listen_addresses= -k $SOCKET"
   "$1/pg_ctl" start -s -D "$WORK/$2" -l "$2.log" -o "$options -p 5432" 2> /dev/null || { tail -n 4 "$2.log" >&2; exit 11; }
 }
-on_copy() { "$NEW_BIN/psql" -XAtqw -v ON_ERROR_STOP=1 -h "$SOCKET" -p 5432 -U "$OWNER" "$@"; }
+# pg_upgrade overrides this setting too.
+on_copy() { PGOPTIONS='-c default_transaction_read_only=off' "$NEW_BIN/psql" -XAtqw -v ON_ERROR_STOP=1 -h "$SOCKET" -p 5432 -U "$OWNER" "$@"; }
 # Like pg_upgrade, this restores the objects of each extension's installed version. CREATE EXTENSION would install the default one.
 restore() {
   login superuser "$1/pg_dumpall" -w --schema-only --binary-upgrade --quote-all-identifiers --no-role-passwords --no-subscriptions \
     --no-tablespaces --lock-wait-timeout 60s -f schema.sql || exit 12
-  on_copy -f schema.sql > /dev/null || exit 12
+  on_copy -f schema.sql > /dev/null 2> errors && return
+  line=$(sed -n 's/^psql:schema.sql:\([0-9]*\): .*/\1/p' errors | tail -n 1)
+  head -n "${line:-0}" schema.sql | sed -n 's/^\\connect /in the database /p' | tail -n 1 | cat - errors >&2
+  exit 12
 }
 name_if_using_icu() {
   sql "$OLD_BIN" "SELECT 'icu-database ' || datname FROM pg_database d WHERE datname = current_database()

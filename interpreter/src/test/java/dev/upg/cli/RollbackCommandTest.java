@@ -212,6 +212,7 @@ final class RollbackCommandTest extends WithUpgradedStore {
   @CsvSource(delimiter = '|', textBlock = """
       finalize()                                                 | the run has finalized the upgrade
       report.no_rollback(servers[1], "kv-2 has the new format")  | kv-2 has the new format
+      finalize(); report.no_rollback(servers[1], "use a backup") | use a backup
       """)
   void whereItIsImpossibleEveryScreenSaysWhy(String statement, String reason) throws IOException {
     session = store.checkout(root, "## @finalizes\naction finalize() { remote servers[0] \"true\" }\n" + statement

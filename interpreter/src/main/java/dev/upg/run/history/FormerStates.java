@@ -24,7 +24,7 @@ final class FormerStates {
   /** Has each node whose version was reported, also if it had none. */
   private final Map<String, Map<String, String>> parameters = new HashMap<>();
   private final Map<String, String> reported = new HashMap<>();
-  private final Map<String, String> obstacles = new LinkedHashMap<>();
+  private final Map<String, Moment.NoRollback> obstacles = new LinkedHashMap<>();
   private boolean isFinalizing;
   /** For a rollback: what the run that it undoes still has set. */
   final List<String> inherited = new ArrayList<>();
@@ -45,7 +45,7 @@ final class FormerStates {
       case Moment.RollbackParameter parameter -> of(parameter.node()).put(parameter.name(), parameter.value());
       case Moment.Installing files ->
         installed.computeIfAbsent(files.node(), any -> new ArrayList<>()).add(files.archive().orElse(UNKNOWN));
-      case Moment.NoRollback obstacle -> obstacles.put(obstacle.node(), obstacle.reason());
+      case Moment.NoRollback obstacle -> obstacles.put(obstacle.node(), obstacle);
       case Moment.Finalizing begun -> isFinalizing = true;
       case Moment.Closed closed -> inherited.clear();
       default -> {
@@ -82,23 +82,31 @@ final class FormerStates {
     if (changed.isEmpty()) {
       return Optional.empty();
     }
-    var obstacle = finalized(attempts).map(what -> "the run " + what)
-        .or(() -> obstacles.entrySet().stream().filter(one -> changed.containsKey(one.getKey()))
-            .map(Map.Entry::getValue).findFirst());
+    var recorded = obstacles.values().stream().filter(one -> changed.containsKey(one.node())).toList();
+    // One that follows the finalizing is the playbook's own account of it.
+    var obstacle = recorded.stream()
+        .filter(one -> finalizing(attempts).stream().anyMatch(attempt -> attempt.intent.at().isBefore(one.at())))
+        .map(Moment.NoRollback::reason).findFirst()
+        .or(() -> finalized(attempts).map(what -> "the run " + what))
+        .or(() -> recorded.stream().map(Moment.NoRollback::reason).findFirst());
     return playbook.map(name -> new WayBack(name, changed, Map.copyOf(reported), obstacle));
   }
 
   /** What the run has done, if it has begun to finalize. A command that failed may have had its effect. */
   Optional<String> finalized(List<ChangeAttempt> attempts) {
-    var sent = attempts.stream()
-        .filter(attempt -> attempt.wasSent() && attempt.intent.meaning().kind() == ChangeMeaning.Kind.FINALIZES)
-        .toList();
+    var sent = finalizing(attempts);
     if (sent.isEmpty() && !isFinalizing) {
       return Optional.empty();
     }
     return Optional.of(!sent.isEmpty() && sent.getLast().outcome == Change.Outcome.COMPLETED
         ? "has finalized the upgrade"
         : "may have finalized the upgrade");
+  }
+
+  private static List<ChangeAttempt> finalizing(List<ChangeAttempt> attempts) {
+    return attempts.stream()
+        .filter(attempt -> attempt.wasSent() && attempt.intent.meaning().kind() == ChangeMeaning.Kind.FINALIZES)
+        .toList();
   }
 
   /** If the playbook reports versions, a node without one has only served other work, such as a snapshot. */

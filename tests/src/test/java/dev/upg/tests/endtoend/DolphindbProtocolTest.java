@@ -200,7 +200,7 @@ class DolphindbProtocolTest {
     try (var upgrade = new DolphindbUpgrade("never-starts=HActl43")) {
       assertFails(upgrade.run("upgrade.upg", Map.of(), "host-1"), "exited after it was started");
       upgrade.control().crash("HActl45");
-      assertFails(upgrade.rollBack("2.00.7.4", ""), "use offline-rollback.upg");
+      assertFails(upgrade.rollBack("2.00.7.4", ""), "offline-rollback.upg, which stops every host");
 
       assertSucceeded(upgrade.rollBackOffline("2.00.7.4"));
       assertTrue(upgrade.now().healthy());

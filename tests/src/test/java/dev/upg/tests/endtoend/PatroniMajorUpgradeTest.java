@@ -41,6 +41,8 @@ final class PatroniMajorUpgradeTest {
       major.sql("""
           CREATE TABLE parent (id int) PARTITION BY RANGE (id); CREATE TABLE child PARTITION OF parent DEFAULT;
           INSERT INTO parent SELECT generate_series(1, 100); CREATE EXTENSION citext""");
+      major.sql("CREATE DATABASE frozen");
+      major.sql("ALTER DATABASE frozen SET default_transaction_read_only = on");
       major.configure("-s synchronous_mode=true");
       var passwords = List.of(major.apiPassword(), major.shell("pg-1", "cat \"$SHARED/password\""));
       var hook = "\"$PRACTICE/sql\" \"$ADDRESSES\" read-write 'SHOW server_version' >> hooks";
@@ -211,7 +213,8 @@ final class PatroniMajorUpgradeTest {
   void aCloneThatCannotStreamFailsWithItsLog() throws Exception {
     try (var major = new MajorUpgrade(folder)) {
       major.cluster().control().inject("never-starts", "pg-2");
-      assertSays(major.expect(3, major.upgrade()), "pg-2 doesn't stream", "postgres is damaged", "upg_clone");
+      assertSays(major.expect(3, major.upgrade()), "pg-2 doesn't stream", "postgres is damaged", "upg_clone",
+          "pg-1 has been promoted");
       major.cluster().control().heal("never-starts", "pg-2");
       major.expect(0, RESUME);
       major.assertNoWriteIsLost();
