@@ -5,8 +5,8 @@ standby_senders() {
 }
 # Only a shutdown with the standbys connected gives them its checkpoint.
 restart() {
-  "$OLD_BIN/pg_ctl" start -s -t 86400 -D "$OLD_DATA" -l "$WORK/restart.log" -o "-c config_file=$OLD_CONF/postgresql.conf" ||
-    die "$(tail -n 4 "$WORK/restart.log")"
+  "$OLD_BIN/pg_ctl" start -s -t 86400 -D "$OLD_DATA" -l "$WORK/recovery.log" -o "-c config_file=$OLD_CONF/postgresql.conf" ||
+    die "$(tail -n 4 "$WORK/recovery.log")"
   connect "$OLD_DATA"
   deadline=$(($(date +%s) + 30))
   until [ "$(standby_senders | wc -l)" -ge "$(echo "$standbys" | wc -l)" ] || [ "$(date +%s)" -ge "$deadline" ]; do sleep 0.5; done

@@ -13,7 +13,9 @@ upgrade() {
   login superuser env -u PGHOST -u PGPORT "$NEW_BIN/pg_upgrade" --link --socketdir "$SOCKET" -U "$(sed -n 1p "$WORK/initdb")" \
     -b "$OLD_BIN" -B "$NEW_BIN" -d "$old_data" -D "$new_data" -o "$old_options" -O "$new_options" "$@" > pg_upgrade.out 2>&1 && return
   {
-    grep -v -e ' ok$' -e '^-*$' -e '^Performing' -e '^Consult the last' -e '^the probable cause' pg_upgrade.out | tail -n 10
+    # Its advice doesn't apply: upg creates the new cluster again, and may have removed the logs.
+    grep -vE ' ok$|^-*$|^Performing|^Consult the last|^the probable cause|^If pg_upgrade fails|^new cluster before|^Failure, exiting|^child process' \
+      pg_upgrade.out | tail -n 10
     find . "$new_data/pg_upgrade_output.d" -maxdepth 3 -name '*.txt' -exec head -n 4 {} + 2> /dev/null
     find . "$new_data/pg_upgrade_output.d" -maxdepth 3 -name 'pg_upgrade*.log' -exec grep -hE -m 2 'ERROR:|FATAL:' {} + 2> /dev/null
     find . "$new_data/pg_upgrade_output.d" -maxdepth 3 -name 'pg_upgrade_dump_*.log' -exec awk '

@@ -55,6 +55,17 @@ final class DowntimeTest extends WithUpgradedStore {
   }
 
   @Test
+  void aTimeoutAtTheLimitHasThePlaybooksAdvice() throws IOException {
+    session = store.checkout(root, """
+        let _ = service.limit_downtime(0s, "Raise `max_pause`.")
+        wait until not kv.up(servers[0]) timeout 1s
+        """);
+    var playbook = root.resolve("upgrade.upg");
+    Files.writeString(playbook, Files.readString(playbook).replace("use report", "use report\nuse service"));
+    assertEnds(upgrade(""), 3, "Raise `max_pause`.", ROLLED_BACK);
+  }
+
+  @Test
   void anOperatorWhoStopsKeepsTheRun() throws IOException {
     failAfter("let _ = service.limit_downtime(1h)");
     session.answering("stop");

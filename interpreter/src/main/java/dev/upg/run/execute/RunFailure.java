@@ -94,8 +94,10 @@ final class RunFailure {
   /** A command that the downtime's limit has ended has no timeout of its own to raise. */
   private Diagnostic explainingDowntime(Diagnostic failed) {
     var notes = failed.notes().stream().filter(note -> !note.name().equals("help")).toList();
-    return ledger.notes().downtime().advice(clock.now())
-        .filter(_ -> failed.code() == Code.COMMAND_TIMED_OUT || failed.code() == Code.WAIT_TIMED_OUT)
+    boolean isTimeout = failed.code() == Code.COMMAND_TIMED_OUT || failed.code() == Code.WAIT_TIMED_OUT;
+    // The limit ends at the point of no return.
+    boolean isLimited = ledger.state().wayBack().filter(way -> way.obstacle().isEmpty()).isPresent();
+    return ledger.notes().downtime().advice(clock.now()).filter(_ -> isTimeout && isLimited)
         .map(advice -> new Diagnostic(failed.severity(), failed.code(), failed.title(), failed.at(), failed.related(),
             notes).help(advice))
         .orElse(failed);
