@@ -203,7 +203,7 @@ final class PatroniMajorUpgradeTest {
       assertEquals(started, major.sql("SELECT pg_postmaster_start_time()"));
       assertEquals("", major.shell("pg-2", "find data -user root"));
       Files.writeString(inventory, before);
-      major.expect(0, ROLLBACK);
+      major.expect(0, List.of("rollback", "--accept-changes"));
       major.assertOnlyOn(OLD);
       major.assertNoWriteIsLost();
     }
