@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code upg show}: what matters about a run at 2 a.m. */
-@Command(name = "show", customSynopsis = "upg show [RUN] [--follow | --log | --format FORMAT]", description = {
+@Command(name = "show", customSynopsis = "upg show [RUN] [-v] [--follow | --log | --format FORMAT]", description = {
     "Show what a run did, what is unfinished, and how to continue."}, footer = {"", "Examples:",
         "  upg show", "  upg show 20261121-0203", "  upg show 20261121-0203 --follow", "  upg show --format json", "",
         "Exit status: 0; with --follow, the run's own status (0 or 3)."})
@@ -46,6 +46,9 @@ final class ShowCommand extends Subcommand {
 
   @Option(names = {"-f", "--follow"}, description = "Follow an active run until it finishes.")
   private boolean follow;
+
+  @Option(names = {"-v", "--verbose"}, description = "Also list the run's processes and last changes.")
+  private boolean verbose;
 
   @Option(names = "--log", description = "Print the run's log.")
   private boolean logOnly;
@@ -89,7 +92,10 @@ final class ShowCommand extends Subcommand {
     var log = folder instanceof RunFolder local
         ? environment.directory().relativize(local.log()).toString()
         : folder.describe(RunFiles.LOG);
-    RunPage.lines(found, log, ZoneId.systemDefault(), environment.outScreen(Environment.Colour.auto))
+    // A colleague may add a run to a shared store at any time.
+    boolean isDefault = run.isEmpty() && !follow && !store.isShared() && store.option().isEmpty();
+    RunPage
+        .lines(found, log, ZoneId.systemDefault(), environment.outScreen(Environment.Colour.auto), isDefault, verbose)
         .forEach(environment.out()::println);
     if (found.record().isEmpty()) {
       return Exit.PROBLEMS;

@@ -164,7 +164,8 @@ abstract sealed class RunDisplay {
 
     @Override
     void hint(String text) {
-      text.lines().map(Cells::visible).forEach(environment.err()::println);
+      text.lines().map(Cells::visible).map(environment.errScreen(Environment.Colour.never)::wrapped)
+          .forEach(environment.err()::println);
       environment.err().flush();
     }
 
@@ -200,7 +201,7 @@ abstract sealed class RunDisplay {
         Runnable rollBack) {
       var shell = new NodeShell(bound.addresses(), sshConfig, practice,
           environment.variable().apply("SHELL").orElse("sh"), view::note, () -> ask(""), this::answered);
-      return typed().map(person -> new FailurePrompt(person, view::note, shell, rollBack));
+      return typed().map(person -> new FailurePrompt(person, view::note, view::note, shell, rollBack));
     }
 
     @Override
@@ -227,6 +228,7 @@ abstract sealed class RunDisplay {
       if (!environment.outIsTerminal()) {
         return run.execute();
       }
+      view.watch(run::downNow);
       var ticker = new Ticker(() -> view.tick(clock.now()), environment.size()::resized);
       // Without `stty`, or a terminal that it can set, no key would come.
       if (environment.outScreen(options.policy().colour()).live() && Terminal.settings().isPresent()) {

@@ -94,7 +94,7 @@ public record Environment(PrintWriter out, PrintWriter err, Path directory, Func
 
   /** Says on stderr why nothing was done. */
   public int refuse(String message) {
-    err.println("upg: " + message);
+    err.println(errScreen(Colour.never).wrapped("upg: " + message));
     err.flush();
     return Exit.REFUSED;
   }
@@ -106,7 +106,7 @@ public record Environment(PrintWriter out, PrintWriter err, Path directory, Func
 
   /** Shows a prompt on stderr. */
   public void ask(String prompt) {
-    err.print(prompt);
+    err.print(errScreen(Colour.never).wrapped(prompt));
     err.flush();
   }
 

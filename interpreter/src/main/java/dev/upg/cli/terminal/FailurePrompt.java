@@ -1,9 +1,12 @@
 package dev.upg.cli.terminal;
 
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.language.value.Value;
 import dev.upg.run.builtin.LocalFiles;
+import dev.upg.run.event.Cause;
+import dev.upg.run.event.ClusterStatus.Option;
 import dev.upg.run.execute.FailurePolicy;
 import dev.upg.run.execute.StoppedServer;
 import dev.upg.run.history.WayBack;
@@ -12,22 +15,25 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Asks the person at the terminal what becomes of a statement that failed: retry, skip, shell, rollback or stop. Asked about is the innermost statement of the playbook
+ * Asks the person at the terminal what becomes of a statement that failed: retry, accept, skip, shell, rollback or stop. Asked about is the innermost statement of the playbook
  * itself, not a line of the library. Retry is a resume of that statement. A {@code let} can't be skipped, as later statements need its value, nor can
  * {@code require}, {@code guard}, {@code if}, {@code with} and loops, which are what makes the playbook safe.
  *
  * @param tell shows a line
+ * @param row shows a text that is wrapped beside its label
  * @param rollBack has the run rolled back once it has stopped
  */
-public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell shell,
+public record FailurePrompt(TypedLine person, Consumer<String> tell, BiConsumer<String, String> row, NodeShell shell,
     Runnable rollBack) implements FailurePolicy {
-  /** A longer word has a line of its own. */
-  private static final int COLUMN = 7;
+  /** What only a command line takes, in a failure's advice. */
+  private static final Pattern FOR_THE_SHELL = Pattern.compile("`(upg |--[a-z])");
 
   @Override
   public Decision decide(Matter matter) throws InterruptedException {
@@ -73,6 +79,12 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell s
             return new Decision(skips ? Choice.SKIP : Choice.GIVE_UP, reason.get());
           }
         }
+        case "accept" -> {
+          var reason = reason("accepting " + String.join(", ", matter.acceptable()));
+          if (reason.isPresent()) {
+            return new Decision(Choice.ACCEPT, reason.get());
+          }
+        }
         case "rollback" -> {
           rollBack.run();
           return Decision.STOP;
@@ -94,9 +106,12 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell s
   /** The words that can be typed, and what each does. */
   private Map<String, String> menu(Matter matter) {
     var menu = new LinkedHashMap<String, String>();
-    menu.put("retry", "run this statement again; completed commands are not repeated");
+    menu.put("retry", "try again; completed commands are not repeated");
+    if (!matter.acceptable().isEmpty()) {
+      menu.put("accept", "continue despite " + String.join(", ", matter.acceptable()) + " (asks for a reason)");
+    }
     if (matter.canSkip()) {
-      menu.put("skip", "skip and continue (asks for a reason)");
+      menu.put("skip", "continue without what has failed (asks for a reason)");
     }
     var names = shellNodes(matter).map(Value.NodeRef::name).distinct().toList();
     if (!names.isEmpty()) {
@@ -105,13 +120,22 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell s
           + (others.isEmpty() ? "" : "; or type " + others));
     }
     matter.node().filter(node -> matter.canGiveUp()).ifPresent(node -> menu.put("give-up",
-        "continue without " + node.name() + ", which is dead for good (asks for a reason)"));
+        "continue without " + node.name() + "; only if it will never return (asks for a reason)"));
     matter.wayBack().filter(way -> way.obstacle().isEmpty()).ifPresent(
         way -> menu.put("rollback", "return " + Cells.oneLine(way.text()) + " (asks first)"));
-    menu.put("stop", "restore settings and stop; " + (shell.practice()
-        ? "a practice run can't be resumed"
-        : "continue later with `upg resume" + matter.resumeOptions() + "`"));
+    menu.put("stop", stop(matter));
     return menu;
+  }
+
+  private String stop(Matter matter) {
+    if (shell.practice()) {
+      return "end the practice run";
+    }
+    var down = matter.status().mayBeDown();
+    var resume = "upg resume" + matter.resumeOptions()
+        + matter.option().filter(Option::isNeeded).map(option -> " " + option.text()).orElse("");
+    return (down.isEmpty() ? "stop the run" : "stop the run without starting " + Cells.oneLine(Names.of(down))) + "; `"
+        + resume + "` continues it";
   }
 
   /** Where a shell can be opened. The first is the default. */
@@ -121,19 +145,25 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell s
 
   private void explain(Matter matter, Map<String, String> menu) {
     matter.stopped().forEach(server -> server.message().lines().map(Cells::visible).forEach(tell));
-    tell.accept(matter.mayBeDown().isEmpty() ? "" : Cells.oneLine(Names.of(matter.mayBeDown())) + " may be down.");
-    menu.forEach((word, effect) -> {
-      boolean fits = word.length() < COLUMN;
-      if (!fits) {
-        tell.accept("  " + word);
-      }
-      tell.accept("  " + Cells.pad(fits ? word : "", COLUMN) + effect);
-    });
+    tell.accept("");
+    int column = menu.keySet().stream().mapToInt(String::length).max().orElse(0) + 2;
+    menu.forEach((word, effect) -> row.accept("  " + Cells.pad(word, column), effect));
+    var indent = " ".repeat(column + 2);
+    var choice = matter.option().filter(option -> !option.isNeeded() && !shell.practice());
+    choice.ifPresent(option -> row.accept(indent,
+        "or `upg resume" + matter.resumeOptions() + " " + option.text() + "`: " + option.remark()));
+    if (hasAdviceForTheShell(matter.failure())) {
+      row.accept(indent, "to use a command or an option of the message above, stop first");
+    }
     matter.wayBack().flatMap(WayBack::obstacle)
-        .ifPresent(why -> tell.accept("  A rollback is not possible: " + Cells.oneLine(why)));
+        .ifPresent(why -> row.accept("  ", "A rollback is not possible: " + Cells.oneLine(why)));
   }
 
-  /** Empty: not skipped after all. */
+  private static boolean hasAdviceForTheShell(Diagnostic failure) {
+    return Cause.of(failure).advice().anyMatch(FOR_THE_SHELL.asPredicate());
+  }
+
+  /** Empty if the operator cancels. */
   private Optional<String> reason(String action) throws InterruptedException {
     return person.ask("Reason for " + action + " (empty cancels): ").map(String::strip).filter(text -> !text.isEmpty());
   }

@@ -50,6 +50,8 @@ final class CoreNatives {
         .recordOnce(new Moment.NoRollback(call.now(), call.node(0).name(), Lines.oneLine(call.maskedText(1)))));
     natives.put("report.installing", call -> call
         .recordOnce(new Moment.Installing(call.now(), call.node(0).name(), call.optional(1).map(Value::show))));
+    natives.put("report.installed",
+        call -> call.recordOnce(new Moment.Installed(call.now(), call.node(0).name(), call.argument(1).show())));
     natives.put("report.remark", call -> call.recordOnce(new Moment.Remark(call.now(), line(call, 0), line(call, 1))));
     natives.put("report.remark_state", call -> {
       call.note(StateRemarks.key(line(call, 0)), "");
@@ -65,6 +67,11 @@ final class CoreNatives {
     natives.put("report._emit", CoreNatives::emit);
     natives.put("report._login_advice", call -> Value.text(call.adviceToSet("To log in", List.of())));
     natives.put("report._reason", call -> call.acceptance(call.text(0)).<Value>map(Value::text).orElse(Value.NONE));
+    natives.put("report._offer", call -> {
+      call.offerToAccept(call.text(0), call.list(1).stream().map(Value::show).toList(),
+          call.argument(2).equals(Value.bool(true)));
+      return Value.NOTHING;
+    });
     natives.put("report._has_changed", call -> Value.bool(call.hasChanged()));
     natives.put("report._accept", call -> {
       call.accept(call.text(0), call.optional(1).map(node -> call.node(1).name()), call.text(2), call.text(3));

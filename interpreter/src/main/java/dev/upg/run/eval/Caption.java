@@ -29,6 +29,15 @@ public final class Caption {
     return Lines.squeezed(frame.reporter().hideSecrets(text.toString().replaceFirst(SEPARATOR + "$", "")));
   }
 
+  /** Whether the text is meant to be empty, and isn't for lack of a value. */
+  public static boolean isEmpty(Expression.Template template, Frame frame) {
+    try {
+      return Evaluator.evaluate(template, frame).show().isEmpty();
+    } catch (NotKnown | Failure missing) {
+      return false;
+    }
+  }
+
   public static String title(String text) {
     return text.split(SEPARATOR, 2)[0];
   }

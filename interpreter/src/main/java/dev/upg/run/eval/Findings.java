@@ -13,7 +13,7 @@ final class Findings {
 
   /** The reason that was given for this code. It lasts for the whole run. */
   static Optional<String> acceptance(String code, Frame frame) {
-    return Acceptances.reason(frame.program().bound(), code)
+    return Acceptances.reason(frame.program().bound(), code).or(() -> frame.ledger().notes().offers().reason(code))
         .or(() -> frame.ledger().state().accepted().stream().filter(earlier -> earlier.code().equals(code))
             .map(RunEvent.Accepted::reason).findFirst());
   }

@@ -16,6 +16,7 @@ import dev.upg.run.event.ObtainedSecrets;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Place;
+import dev.upg.run.state.AcceptOffers;
 import dev.upg.run.state.Downtime;
 import dev.upg.run.state.Notes;
 import dev.upg.run.state.Position;
@@ -154,6 +155,11 @@ public final class NativeCall {
   /** The reason for which the operator accepts findings with this code. It lasts for the whole run. */
   public Optional<String> acceptance(String code) {
     return Findings.acceptance(code, frame);
+  }
+
+  /** Precedes a refusal whose message has this line. */
+  public void offerToAccept(String advice, List<String> codes, boolean isEnough) {
+    frame.ledger().notes().offers().add(new AcceptOffers.Offer(advice, codes, isEnough));
   }
 
   /** Records an accepted finding, once. */

@@ -5,12 +5,15 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Label;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.language.library.LibrarySource;
+import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +23,10 @@ import java.util.stream.Stream;
  * @param facts {@code at}, {@code library} and {@code result}, where they say something, and the notes of the diagnostic
  */
 public record Cause(String code, String title, List<Note> facts) {
+  /** The fact for the screen that names the node, the step and the place in the user's files. */
+  public static final String WHERE = "where";
   private static final String LIBRARY = "library";
+  private static final Set<String> ADVICE = Set.of("help", "more");
   /** Their label says only that a condition is false. */
   private static final Set<Code> OF_CONDITION = Set.of(Code.NOT_MET, Code.GUARD_BROKEN);
   /** Their label adds nothing to the title. */
@@ -94,14 +100,48 @@ public record Cause(String code, String title, List<Note> facts) {
     return facts.stream().anyMatch(fact -> fact.name().equals(LIBRARY));
   }
 
-  /** The facts without the library's places, conditions and scripts. */
+  /** The facts for the operator: without the library's places, conditions and scripts, and with one that says where it happened. */
   public List<Note> visibleFacts() {
-    return LibrarySource.withoutScripts(facts).stream().filter(fact -> switch (fact.name()) {
-      case LIBRARY -> false;
-      case Note.VALUE -> !isOfLibrary();
-      case "at", "written in" -> !LibrarySource.contains(fact.text());
+    var visible = LibrarySource.withoutScripts(facts).stream().filter(fact -> switch (fact.name()) {
+      case LIBRARY, "at", "node", "step" -> false;
+      case Note.VALUE, "took" -> !isOfLibrary();
+      case "written in" -> !LibrarySource.contains(fact.text());
       default -> true;
-    }).toList();
+    }).map(this::withoutScript).collect(Collectors.toCollection(ArrayList::new));
+    var place = fact("at").filter(at -> !isOfLibrary() && !LibrarySource.contains(at));
+    var where = Stream.of(fact("node"), fact("step").map(step -> "step `" + step + "`"), place)
+        .flatMap(Optional::stream)
+        .collect(Collectors.joining(", "));
+    if (!where.isEmpty()) {
+      int help = visible.stream().map(Note::name).toList().indexOf("help");
+      visible.add(help < 0 ? visible.size() : help, new Note(WHERE, where));
+    }
+    return visible;
+  }
+
+  /** A script of the library is known by its opening comment. */
+  private Note withoutScript(Note fact) {
+    return fact.name().equals("command") && isOfLibrary()
+        ? Lines.openingComment(fact.text()).map(title -> new Note(fact.name(), title)).orElse(fact)
+        : fact;
+  }
+
+  private Optional<String> fact(String name) {
+    return facts.stream().filter(fact -> fact.name().equals(name)).findFirst().map(Note::text);
+  }
+
+  /** The texts that may say what to type. */
+  public Stream<String> advice() {
+    return Stream.concat(Stream.of(title), facts.stream().filter(fact -> ADVICE.contains(fact.name())).map(Note::text));
+  }
+
+  /** Playbooks, the library and the engine word their advice for a run that can be continued. This is for one that can only start over. */
+  public Cause startingOver() {
+    UnaryOperator<String> reword = text -> text.replace("`upg resume`", "the same command again")
+        .replace("`upg resume --", "the same command with `--")
+        .replace("`upg rollback`", "the same command with `--on-failure rollback`");
+    return new Cause(code, reword.apply(title), facts.stream()
+        .map(fact -> ADVICE.contains(fact.name()) ? new Note(fact.name(), reword.apply(fact.text())) : fact).toList());
   }
 
   /** The same with each text replaced. */

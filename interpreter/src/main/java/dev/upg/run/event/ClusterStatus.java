@@ -1,9 +1,11 @@
 package dev.upg.run.event;
 
+import dev.upg.language.diagnostic.Names;
 import dev.upg.run.json.JsonField;
 import dev.upg.run.json.JsonField.Written;
 import dev.upg.transport.host.ShellQuote;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,11 +22,18 @@ import java.util.stream.Stream;
  * @param health what the last health check said; empty when the run had none
  * @param commands what can be typed now
  * @param briefSettings the settings for the screen, without long values
+ * @param serving empty unless a status probe has answered
  */
 public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List<String> settings,
     Optional<Health> health,
     @JsonField(written = Written.NEVER) List<Command> commands,
-    @JsonField(written = Written.NEVER) List<String> briefSettings) {
+    @JsonField(written = Written.NEVER) List<String> briefSettings,
+    @JsonField(written = Written.NEVER) Optional<Serving> serving) {
+  public ClusterStatus(List<Node> nodes, List<String> settings, Optional<Health> health, List<Command> commands,
+      List<String> briefSettings) {
+    this(nodes, settings, health, commands, briefSettings, Optional.empty());
+  }
+
   public ClusterStatus {
     nodes = List.copyOf(nodes);
     settings = List.copyOf(settings);
@@ -55,7 +64,11 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
     /** Of {@code MAY_BE_DOWN}: its server was started and responded when the run ended, but no health check has passed. */
     RESPONDING_BUT_NOT_VERIFIED,
     /** Of {@code NOT_TOUCHED} in a rollback: it is as the undone run has left it. */
-    NOT_ROLLED_BACK
+    NOT_ROLLED_BACK;
+
+    private String words() {
+      return this == PREPARED_ONLY ? "not restarted" : name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
   }
 
   /**
@@ -81,12 +94,31 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
    * @param changedSince whether it may run another one by now
    * @param unchanged whether it is done although its loops changed nothing
    * @param servers empty unless it is known to have several
+   * @param installed the version that the run has installed on its only server
    */
   public record Node(String name, State state, Optional<String> version, boolean changedSince,
       @JsonField(written = Written.IF_SET) boolean unchanged, Optional<Detail> detail,
-      @JsonField(written = Written.IF_SET) List<Server> servers) {
+      @JsonField(written = Written.IF_SET) List<Server> servers,
+      @JsonField(written = Written.NEVER) Optional<String> installed) {
     public Node(String name, State state, Optional<String> version, boolean changedSince, boolean unchanged) {
-      this(name, state, version, changedSince, unchanged, Optional.empty(), List.of());
+      this(name, state, version, changedSince, unchanged, Optional.empty(), List.of(), Optional.empty());
+    }
+
+    /** The same after a probe has found these servers without a process. A node's only server needs no name. */
+    public Node foundDown(Collection<String> names) {
+      var found = servers.stream().map(server -> new Server(server.name(), server.mayBeDown(),
+          server.down() || names.contains(server.name()), server.before(), server.version(), server.changedSince()));
+      return new Node(name, state, version, changedSince, unchanged, Optional.of(Detail.DOWN), found.toList(),
+          installed);
+    }
+
+    public Node foundResponding() {
+      return new Node(name, state, version, changedSince, unchanged, Optional.of(Detail.RESPONDING_BUT_NOT_VERIFIED),
+          servers, installed);
+    }
+
+    public boolean isDown() {
+      return detail.equals(Optional.of(Detail.DOWN));
     }
 
     /** Its name, with the servers that its {@link #label} is about if that says that they may be down. */
@@ -123,7 +155,7 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
 
     /** Its state in the terminal. */
     public String label() {
-      return detail.map(known -> known.name().toLowerCase(Locale.ROOT).replace('_', ' ')).orElseGet(this::word);
+      return detail.map(Detail::words).orElseGet(this::word);
     }
 
     /** Its state in the reports. */
@@ -158,6 +190,11 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
           options.stream().filter(option -> !option.isNeeded()).map(option -> adding.apply("or", option))).toList();
     }
 
+    /** @param remark may be empty */
+    public static Command abort(String typed, String remark) {
+      return new Command("abandon", typed, remark);
+    }
+
     public static List<Command> toResume(String resume, String remark, List<Option> options) {
       return new Command("continue", resume, remark)
           .with(options.stream().filter(option -> option.fallback().isEmpty()).toList());
@@ -165,10 +202,17 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
 
     /** Of a run that can be resumed. */
     public static List<Command> toContinue(String resume, String remark, Optional<Command> rollback, String abort,
-        List<Option> options) {
+        List<Option> options, ClusterStatus status) {
       return Stream.of(toResume(resume, remark, options).stream(), rollback.stream(),
-          Stream.of(new Command("restore", abort, "restores settings and abandons the run")),
+          Stream.of(abort(abort, abortRemark(status))),
           options.stream().flatMap(option -> option.toFallBack(abort))).flatMap(some -> some).toList();
+    }
+
+    /** Restoring a setting can put a server that is down back into service, so the remark names both. */
+    private static String abortRemark(ClusterStatus status) {
+      var down = status.mayBeDown();
+      return "ends the run: no rollback" + (down.isEmpty() ? "" : ", no start of " + Names.of(down))
+          + (status.briefSettings.isEmpty() ? "" : "; undoes what is still set");
     }
   }
 
@@ -199,9 +243,7 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
     }
 
     public static Option givingUp(String node, Optional<String> fallback) {
-      var remark = fallback.isEmpty()
-          ? "if it is dead for good"
-          : "if " + node + " is dead for good; the others need it";
+      var remark = "only if " + node + " will never return" + (fallback.isEmpty() ? "" : "; the others need it");
       return new Option("--give-up " + ShellQuote.word(node) + " --reason TEXT", remark, false, fallback);
     }
 
@@ -214,10 +256,18 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
   /** Without nodes that have left the inventory before anything was changed there. */
   public ClusterStatus onlyTouchedOr(Set<String> inventory) {
     return new ClusterStatus(nodes.stream().filter(node -> node.state() != State.NOT_TOUCHED || inventory.contains(node
-        .name())).toList(), settings, health, commands, briefSettings);
+        .name())).toList(), settings, health, commands, briefSettings, serving);
   }
 
   public ClusterStatus with(List<Command> typed) {
-    return new ClusterStatus(nodes, settings, health, typed, briefSettings);
+    return new ClusterStatus(nodes, settings, health, typed, briefSettings, serving);
+  }
+
+  /** The titles of the nodes that are down, or may be. One that responds isn't among them. */
+  public List<String> mayBeDown() {
+    return nodes.stream()
+        .filter(node -> node.state() == State.MAY_BE_DOWN
+            && !node.detail().equals(Optional.of(Detail.RESPONDING_BUT_NOT_VERIFIED)))
+        .map(Node::title).toList();
   }
 }

@@ -59,7 +59,8 @@ final class Redaction {
         new RunEvent.Failed(e.at(), e.node(), of(e.diagnostic(), secrets), e.facts().stream().map(
             note -> hide(note, secrets)).toList(), e.waiting());
       case RunEvent.Restoring e -> new RunEvent.Restoring(e.at(), e.node(), secrets.hide(e.reason()));
-      case RunEvent.Asked e -> new RunEvent.Asked(e.at(), e.node(), of(e.diagnostic(), secrets), e.person());
+      case RunEvent.Asked e -> new RunEvent.Asked(e.at(), e.node(), of(e.diagnostic(), secrets), e.person(),
+          e.status().map(status -> of(status, secrets)));
       case RunEvent.Decided e -> new RunEvent.Decided(e.at(), e.node(), secrets.hide(e.statement()), e.decision(),
           secrets.hide(e.reason()));
       case RunEvent.Answered e -> new RunEvent.Answered(e.at(), e.node(), secrets.hide(e.question()), e.yes(), e.by(), e
@@ -130,10 +131,12 @@ final class Redaction {
   private static ClusterStatus of(ClusterStatus status, Secrets secrets) {
     return new ClusterStatus(status.nodes().stream().map(node -> new ClusterStatus.Node(node.name(), node.state(), node
         .version().map(secrets::hide), node.changedSince(), node.unchanged(), node.detail(),
-        node.servers().stream().map(server -> of(server, secrets)).toList())).toList(),
+        node.servers().stream().map(server -> of(server, secrets)).toList(), node.installed().map(secrets::hide)))
+        .toList(),
         status.settings().stream().map(secrets::hide)
             .toList(),
         status.health().map(health -> of(health, secrets)),
-        status.commands(), status.briefSettings().stream().map(secrets::hide).toList());
+        status.commands(), status.briefSettings().stream().map(secrets::hide).toList(),
+        status.serving().map(serving -> serving.masked(secrets::hide)));
   }
 }

@@ -177,14 +177,24 @@ public sealed interface RunEvent {
     public enum EndedBy { RETURN, FAILURE, INTERRUPTION }
   }
 
-  /** @param scope the call as written: {@code cluster.meta_level("steady")} */
+  /**
+   * @param scope the call as written: {@code cluster.meta_level("steady")}
+   * @param inSteps whether it is the library's, and steps show its work
+   */
   record ScopeEntered(Instant at, Optional<String> node, String scope, @JsonField(written = Written.IF_SET) String text,
-      @JsonField(written = Written.IF_SET) boolean detail) implements RunEvent {}
+      @JsonField(written = Written.IF_SET) boolean detail,
+      @JsonField(written = Written.NEVER) boolean inSteps) implements RunEvent {}
 
   /** @param unsure whether it failed, and it is unknown if entering had set anything */
   record ScopeLeft(Instant at, Optional<String> node, String scope, boolean succeeded,
       @JsonField(written = Written.IF_SET) String text, @JsonField(written = Written.IF_SET) boolean detail,
-      @JsonField(written = Written.IF_SET) boolean unsure) implements RunEvent {}
+      @JsonField(written = Written.IF_SET) boolean unsure,
+      @JsonField(written = Written.NEVER) boolean inSteps) implements RunEvent {
+    /** Whether it is the library's, and had nothing to restore. */
+    public boolean isSilent() {
+      return succeeded && detail && text.isEmpty();
+    }
+  }
 
   /**
    * @param id joins the guard's events
@@ -253,8 +263,10 @@ public sealed interface RunEvent {
    * A statement failed, and it is open what becomes of it.
    *
    * @param person whether somebody at the terminal is asked; else it was decided before
+   * @param status how the cluster is while the person is asked
    */
-  record Asked(Instant at, Optional<String> node, Diagnostic diagnostic, boolean person) implements RunEvent {}
+  record Asked(Instant at, Optional<String> node, Diagnostic diagnostic, boolean person,
+      @JsonField(written = Written.NEVER) Optional<ClusterStatus> status) implements RunEvent {}
 
   /**
    * A person has said what becomes of a statement that failed, now or in an earlier process.

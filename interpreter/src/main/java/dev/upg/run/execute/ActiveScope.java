@@ -5,6 +5,7 @@ import dev.upg.language.check.EnterNames;
 import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.library.LibrarySource;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
@@ -16,6 +17,7 @@ import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.eval.CallPath;
 import dev.upg.run.eval.Calls;
+import dev.upg.run.eval.Caption;
 import dev.upg.run.eval.Context;
 import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
@@ -156,7 +158,13 @@ record ActiveScope(CheckedFunction function, String shown, String defaultCaption
     new ScopeSecrets(declaration(), inside).obtainedAgain().forEach(values::remove);
     return new Entry.ScopeEntered(now, place(), inside.node(), shown, before(),
         Optional.of(inside.ledger().results().storedOften(new Value.Fields(name(function), values))), caption(),
-        ScopeCall.caption(declaration().leaveText(), inside), function.marks().has(Mark.Kind.HARMFUL));
+        ScopeCall.caption(declaration().leaveText(), inside), function.marks().has(Mark.Kind.HARMFUL),
+        restoresNothing());
+  }
+
+  boolean restoresNothing() {
+    return LibrarySource.contains(declaration().span())
+        && declaration().leaveText().filter(text -> Caption.isEmpty(text, inside.shield())).isPresent();
   }
 
   /** The saved values, for whoever has to restore them manually. */
@@ -172,6 +180,12 @@ record ActiveScope(CheckedFunction function, String shown, String defaultCaption
   /** Whether the library has entered it for its own work. */
   boolean isDetail() {
     return LibrarySource.contains(at);
+  }
+
+  /** Whether it is the library's, and {@code enter} calls a function that is a step. */
+  boolean worksInSteps() {
+    return LibrarySource.contains(declaration().span()) && Term.of(declaration().enter(), function.module())
+        .reachesAction(called -> Children.any(called.declaration(), Statement.Step.class::isInstance));
   }
 
   /** Its call, unless that is the library's source and the scope has a caption. */
@@ -197,7 +211,7 @@ record ActiveScope(CheckedFunction function, String shown, String defaultCaption
   OpenScope open() {
     return new OpenScope(shown, inside.node(), before(), caption(),
         ScopeCall.caption(declaration().leaveText(), inside),
-        inside.ledger().state().isUnsure(place()), "", function.marks().has(Mark.Kind.HARMFUL));
+        inside.ledger().state().isUnsure(place()), "", function.marks().has(Mark.Kind.HARMFUL), restoresNothing());
   }
 
   /** After a block that didn't complete. Returns why the scope isn't restored, if it isn't. */
@@ -240,7 +254,7 @@ record ActiveScope(CheckedFunction function, String shown, String defaultCaption
         inside.reporter().hideSecrets(failure)));
     inside.reporter()
         .report(now -> new RunEvent.ScopeLeft(now, inside.node(), shown, why.isEmpty() && gone.isEmpty(),
-            restoredText(), completed && isDetail(),
-            why.isPresent() && ledger.state().isUnsure(place())));
+            restoredText(), (completed && isDetail()) || restoresNothing(),
+            why.isPresent() && ledger.state().isUnsure(place()), worksInSteps()));
   }
 }

@@ -1,8 +1,10 @@
 package dev.upg.run.execute;
 
+import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Lines;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.value.Show;
@@ -12,8 +14,11 @@ import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Program;
+import dev.upg.run.event.Cause;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.history.NodeState;
 import dev.upg.run.journal.Place;
+import dev.upg.run.state.AcceptOffers.Offer;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Position;
 import java.io.IOException;
@@ -48,16 +53,16 @@ final class Decisions {
   private final Program program;
   private final Questions questions;
   private final Supplier<Optional<FailurePolicy>> policy;
-  private final Supplier<List<StoppedServer>> stopped;
+  private final Supplier<Outlook> outlook;
 
   Decisions(RunServices run, Program program, Questions questions, Supplier<Optional<FailurePolicy>> policy,
-      Supplier<List<StoppedServer>> stopped) {
+      Supplier<Outlook> outlook) {
     this.run = run;
     this.ledger = run.ledger();
     this.program = program;
     this.questions = questions;
     this.policy = policy;
-    this.stopped = stopped;
+    this.outlook = outlook;
   }
 
   Optional<Value> run(Statement statement, Frame frame, Supplier<Optional<Value>> once) {
@@ -134,12 +139,14 @@ final class Decisions {
     var known = node.flatMap(name -> program.bound().nodes().filter(one -> one.name().equals(name)).findFirst());
     boolean isLost = known.map(program.bound()::address).filter(ledger.jobs()::isLost).isPresent();
     boolean needsFallback = isLost && node.flatMap(ledger.notes().downtime()::fallbackWithout).isPresent();
-    var matter = new FailurePolicy.Matter(diagnostic, known, canSkip(statement) && !failure.isGuard(),
-        isLost && !needsFallback,
-        ledger.recording().resumeOptions(), ledger.state().wayBack(),
-        ledger.state().titles(ledger.state().mayBeDown().stream().filter(name -> !ledger.isGivenUp(name)).toList()),
-        ledger.state().files(),
-        stopped.get());
+    var found = outlook.get();
+    var offer = ledger.notes().offers().of(diagnostic);
+    var matter = new FailurePolicy.Matter(offer.map(one -> one.removeFrom(diagnostic)).orElse(diagnostic), known,
+        canSkip(statement, frame, failure),
+        isLost && !needsFallback, offer.filter(Offer::isEnough).map(Offer::codes).orElse(List.of()),
+        ledger.recording().resumeOptions(), failure.resumeOption(),
+        ledger.state().wayBack().map(way -> way.needing(unreachable())), found.status(), ledger.state().files(),
+        found.stopped());
     var deadline = ledger.notes().downtime().deadline()
         .filter(_ -> !needsFallback && matter.wayBack().filter(way -> way.obstacle().isEmpty()).isPresent());
     var decision = deadline.isPresent()
@@ -150,6 +157,10 @@ final class Decisions {
         .report(now -> new RunEvent.Decided(now, frame.node(), shown, choice, decision.reason()));
     switch (decision.choice()) {
       case RETRY -> report.accept(RunEvent.Decision.RETRY);
+      case ACCEPT -> {
+        ledger.notes().offers().accept(offer.orElseThrow(), run.reporter().hideSecrets(decision.reason()), ledger);
+        report.accept(RunEvent.Decision.RETRY);
+      }
       case GIVE_UP -> {
         ledger.giveUp(node.orElseThrow(), questions.operator(), decision.reason(), List.of());
         run.reporter().report(now -> new RunEvent.Said(now, node, "given up: " + decision.reason()));
@@ -166,10 +177,26 @@ final class Decisions {
     return decision.choice() != FailurePolicy.Choice.SKIP;
   }
 
-  /** Only what gives no value that a later statement needs, and isn't a condition of the playbook's own. */
-  private static boolean canSkip(Statement statement) {
-    return statement instanceof Statement.Evaluate || statement instanceof WaitUntil
+  private List<String> unreachable() {
+    return RunFailure.unreachable(program.bound(), ledger);
+  }
+
+  /** Only what gives no value that a later statement needs, and is neither a condition of the playbook's own nor a preflight. */
+  private boolean canSkip(Statement statement, Frame frame, Failure failure) {
+    boolean hasNoValue = statement instanceof Statement.Evaluate || statement instanceof WaitUntil
         || statement instanceof Statement.Ensure;
+    return hasNoValue && !failure.isGuard() && !isPreflight(statement, frame, failure);
+  }
+
+  /** A marked one, or any refusal of the library before the first turn. */
+  private boolean isPreflight(Statement statement, Frame frame, Failure failure) {
+    boolean isMarked = statement instanceof Statement.Evaluate evaluate
+        && evaluate.expression() instanceof Expression.Call call
+        && frame.module().resolution(call).function().flatMap(function -> function.marks().step())
+            .equals(Optional.of(Mark.Step.PREFLIGHT));
+    boolean isRefused = failure.bare().code() == Code.NOT_MET && Cause.of(failure.diagnostic()).isOfLibrary();
+    return isMarked || (isRefused && frame.node().isEmpty()
+        && ledger.state().nodes(false).stream().noneMatch(NodeState::isDone));
   }
 
   /** As if the run were resumed at this statement: what it finished isn't done again, and what was cut is settled. */
@@ -218,14 +245,12 @@ final class Decisions {
     try {
       return run.stopping().unlessStopped(() -> {
         var decided = policy.get().orElseThrow().beforehand(matter);
-        if (decided.isEmpty()) {
-          questions.reportStillSet();
-        }
-        run.reporter().report(now -> new RunEvent.Asked(now, node, matter.failure(), decided.isEmpty()));
+        run.reporter().report(now -> new RunEvent.Asked(now, node, matter.failure(), decided.isEmpty(),
+            Optional.of(matter.status()).filter(_ -> decided.isEmpty())));
         if (decided.isEmpty()) {
           var answer = questions.waiting("what to do about: " + matter.failure().title(),
               () -> policy.get().orElseThrow().decide(matter));
-          if (answer.choice() == FailurePolicy.Choice.RETRY) {
+          if (answer.choice() == FailurePolicy.Choice.RETRY || answer.choice() == FailurePolicy.Choice.ACCEPT) {
             ledger.notes().retried();
           }
           return answer;

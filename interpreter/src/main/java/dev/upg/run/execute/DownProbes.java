@@ -1,6 +1,7 @@
 package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.Mark;
 import dev.upg.language.library.LibrarySource;
 import dev.upg.language.meaning.CheckMeaning;
@@ -15,6 +16,7 @@ import dev.upg.run.eval.LookingParts;
 import dev.upg.run.history.Outage;
 import dev.upg.run.journal.ServerId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,6 +106,19 @@ final class DownProbes {
     return marked.getOrDefault(outage.node(), List.of()).reversed().stream()
         .filter(one -> one.server.overlaps(outage.server()) || one.server.name().equals(outage.server().name()))
         .findFirst().flatMap(Marked::status);
+  }
+
+  /** A new call of the {@code @status} probe of each module of the library whose servers have had a turn. */
+  List<StatusProbe> statuses() {
+    var byModule = new LinkedHashMap<CheckedModule, StatusProbe>();
+    marked.values().stream().flatMap(List::stream).flatMap(one -> one.status().stream())
+        .forEach(status -> byModule.putIfAbsent(status.module(), status.anew()));
+    return List.copyOf(byModule.values());
+  }
+
+  /** The {@code @down} probes of a node's servers. */
+  List<Marked> certain(String node) {
+    return marked.getOrDefault(node, List.of());
   }
 
   /** A new call of each module's {@code @stopped} probe. */

@@ -62,20 +62,27 @@ final class EndObservation {
     } else if (cause.isPresent() && !failure.isRefused()) {
       // An operator who has interrupted the run is not kept waiting for more probes.
       if (!hasFailed) {
-        check.checkCluster(gates, program.bound(), FinalRecoveries.NONE, List.of());
+        check.checkCluster(gates, program.bound(), FinalRecoveries.NONE, List.of(), List.of());
       } else {
-        check.checkCluster(gates, program.bound(), FinalRecoveries.of(run, gates), gates.downProbes().stoppedProbes());
+        check.checkCluster(gates, program.bound(), FinalRecoveries.of(run, gates), gates.downProbes().stoppedProbes(),
+            servingProbes());
       }
     }
   }
 
   /** For the failure prompt, within the same limit. */
-  List<StoppedServer> stoppedServers() {
-    var probes = gates.downProbes().stoppedProbes();
-    if (limit.isEmpty() || probes.isEmpty()) {
+  Outlook forPrompt() {
+    return limit.map(time -> new FinalHealthCheck(run, time, program.atOnce()))
+        .map(check -> check.forPrompt(gates.downProbes(), servingProbes()))
+        .orElseGet(() -> Outlook.of(run.ledger().state().status(false)));
+  }
+
+  /** Those that can say whether the cluster serves. Before the first change, the run has not affected that. */
+  private List<StatusProbe> servingProbes() {
+    if (!run.ledger().state().hasSent(Place.ROOT)) {
       return List.of();
     }
-    return new FinalHealthCheck(run, limit.get(), program.atOnce()).findStopped(probes);
+    return ownStatus.map(own -> List.of(own.anew())).orElseGet(gates.downProbes()::statuses);
   }
 
   /** A resume can fail before it has made a check of the cluster that could be repeated. */

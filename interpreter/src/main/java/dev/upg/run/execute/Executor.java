@@ -59,7 +59,7 @@ final class Executor implements Interpreter {
   private final LastChecks lastChecks;
 
   Executor(Program program, RunServices run, Questions questions, HealthGates gates, Loops loops,
-      Supplier<Optional<FailurePolicy>> onFailure, Supplier<List<StoppedServer>> stopped) {
+      Supplier<Optional<FailurePolicy>> onFailure, Supplier<Outlook> outlook) {
     this.program = program;
     this.run = run;
     this.reporter = run.reporter();
@@ -67,7 +67,7 @@ final class Executor implements Interpreter {
     this.questions = questions;
     this.gates = gates;
     this.loops = loops;
-    this.decisions = new Decisions(run, program, questions, onFailure, stopped);
+    this.decisions = new Decisions(run, program, questions, onFailure, outlook);
     this.overrides = new CheckOverrides(ledger, questions);
     this.repeatPolicy = new RepeatPolicy(ledger, questions, overrides);
     this.waits = new Waits(ledger, gates, repeatPolicy);
@@ -81,7 +81,8 @@ final class Executor implements Interpreter {
     var pause = new Pause(run, questions.harmful());
     var loops = new Loops(run, new NodeFailures(), pause, new WindowCheck(run, pause, Schedule.none()));
     return new Context(program, run, LiveEffects.readOnly(run),
-        new Executor(program, run, questions, new HealthGates(run), loops, Optional::empty, List::of));
+        new Executor(program, run, questions, new HealthGates(run), loops, Optional::empty,
+            () -> Outlook.of(run.ledger().state().status(false))));
   }
 
   RepeatPolicy repeatPolicy() {

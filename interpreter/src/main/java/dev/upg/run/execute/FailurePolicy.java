@@ -2,6 +2,7 @@ package dev.upg.run.execute;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.value.Value;
+import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.history.WayBack;
 import java.util.List;
 import java.util.Map;
@@ -10,9 +11,9 @@ import java.util.Optional;
 /** Says what becomes of a statement that failed: the person at the terminal, or what that one said before. */
 @FunctionalInterface
 public interface FailurePolicy {
-  enum Choice { RETRY, SKIP, STOP, GIVE_UP }
+  enum Choice { RETRY, SKIP, STOP, GIVE_UP, ACCEPT }
 
-  /** @param reason why it is skipped, given up, or tried again without a person; empty otherwise */
+  /** @param reason why it is skipped, given up, accepted, or tried again without a person; empty otherwise */
   record Decision(Choice choice, String reason) {
     public static final Decision RETRY = new Decision(Choice.RETRY, "");
     public static final Decision STOP = new Decision(Choice.STOP, "");
@@ -24,12 +25,16 @@ public interface FailurePolicy {
    * @param node where it failed, as far as that is known
    * @param canSkip false where a later statement, or the cluster's safety, depends on this one
    * @param canGiveUp whether the node is unreachable
+   * @param acceptable the codes of the findings that are all that stands in the way
    * @param resumeOptions what follows {@code upg resume}, with a leading space; may be empty
-   * @param mayBeDown the nodes that the run may have left down
+   * @param option of a resume, which leads past the failure
+   * @param status how the cluster is now
    * @param files the SHA-256 of each local file as the run has read it
    */
   record Matter(Diagnostic failure, Optional<Value.NodeRef> node, boolean canSkip, boolean canGiveUp,
-      String resumeOptions, Optional<WayBack> wayBack, List<String> mayBeDown, Map<String, String> files,
+      List<String> acceptable,
+      String resumeOptions, Optional<ClusterStatus.Option> option, Optional<WayBack> wayBack, ClusterStatus status,
+      Map<String, String> files,
       List<StoppedServer> stopped) {}
 
   /** What was decided before anything failed; empty: somebody is asked. */

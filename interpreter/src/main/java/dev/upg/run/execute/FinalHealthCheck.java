@@ -11,6 +11,7 @@ import dev.upg.run.effect.Stopped;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.event.Serving;
 import dev.upg.run.history.NodeState;
 import dev.upg.run.history.Outage;
 import dev.upg.run.journal.Entry;
@@ -71,10 +72,13 @@ final class FinalHealthCheck {
   }
 
   /** Records the cluster's health, and the nodes that are down or up again. Without any check, there is nothing to record. */
-  void checkCluster(HealthGates gates, Bound bound, FinalRecoveries recoveries, List<StoppedProbe> stopped) {
+  void checkCluster(HealthGates gates, Bound bound, FinalRecoveries recoveries, List<StoppedProbe> stopped,
+      List<StatusProbe> statuses) {
     explainMissingStarts();
     var checks = gates.ofCluster();
-    var answers = askWithNodes(Stream.concat(checks.stream(), recoveries.probes().stream()).toList(), stopped, gates);
+    var answers = askWithNodes(Stream.concat(checks.stream(), recoveries.probes().stream()).toList(),
+        Stream.<HealthCheck>concat(stopped.stream(), statuses.stream()).toList(), gates);
+    recordServing(statuses);
     var dead = foundBy(stopped);
     for (var server : dead) {
       run.reporter().report(now -> new RunEvent.Said(now, Optional.empty(), server.message()));
@@ -105,10 +109,28 @@ final class FinalHealthCheck {
         Set.of());
   }
 
-  /** Makes only these probes, and records nothing. */
-  List<StoppedServer> findStopped(List<StoppedProbe> probes) {
-    ask(List.copyOf(probes), false, Optional.empty());
-    return foundBy(probes);
+  /** For the failure prompt. It records nothing, because the run may continue. */
+  Outlook forPrompt(DownProbes probes, List<StatusProbe> statuses) {
+    var before = run.ledger().state().status(false);
+    var stopped = probes.stoppedProbes();
+    var ofNodes = before.nodes().stream().filter(node -> node.state() == ClusterStatus.State.MAY_BE_DOWN)
+        .flatMap(node -> probes.certain(node.name()).stream()).toList();
+    var answers = ask(Stream.of(ofNodes, stopped, statuses).<HealthCheck>flatMap(List::stream).toList(), false,
+        Optional.empty());
+    var down = IntStream.range(0, ofNodes.size()).filter(at -> answers.get(at).what == Kind.UNHEALTHY)
+        .mapToObj(ofNodes::get).toList();
+    return Outlook.of(before, down, serving(statuses), foundBy(stopped));
+  }
+
+  /** Empty unless all have answered. */
+  private Optional<Serving> serving(List<StatusProbe> statuses) {
+    var found = statuses.stream().flatMap(status -> status.serving(run.clock().now()).stream()).toList();
+    return found.stream().reduce(Serving::and).filter(_ -> found.size() == statuses.size())
+        .map(serving -> serving.masked(run.reporter()::hideSecrets));
+  }
+
+  private void recordServing(List<StatusProbe> statuses) {
+    serving(statuses).ifPresent(serving -> run.ledger().write(now -> new Moment.FoundServing(now, serving)));
   }
 
   private List<StoppedServer> foundBy(List<StoppedProbe> probes) {
@@ -126,8 +148,12 @@ final class FinalHealthCheck {
     }
   }
 
-  /** Makes these checks, and beside them those of each node that the run has left unfinished or down. Records which of those fail. */
-  private Answers askWithNodes(List<HealthCheck> ofCluster, List<StoppedProbe> stopped, HealthGates gates) {
+  /**
+   * Makes these checks, and beside them those of each node that the run has left unfinished or down. Records which of those fail.
+   *
+   * @param probes keep their own answers
+   */
+  private Answers askWithNodes(List<HealthCheck> ofCluster, List<HealthCheck> probes, HealthGates gates) {
     var checks = new ArrayList<>(ofCluster);
     var owners = new ArrayList<String>();
     var open = new ArrayList<String>();
@@ -141,7 +167,7 @@ final class FinalHealthCheck {
         owners.addAll(Collections.nCopies(own.size(), node.name()));
       }
     }
-    var answers = ask(Stream.concat(checks.stream(), stopped.stream()).toList(), true, Optional.empty());
+    var answers = ask(Stream.concat(checks.stream(), probes.stream()).toList(), true, Optional.empty());
     var failing = new LinkedHashMap<String, String>();
     for (int i = ofCluster.size(); i < checks.size(); i++) {
       var node = owners.get(i - ofCluster.size());
@@ -191,6 +217,7 @@ final class FinalHealthCheck {
     var answered = IntStream.range(0, probes.size()).filter(at -> answers.ofCluster.get(at).what != Kind.HEALTH_UNKNOWN)
         .mapToObj(probes::get).toList();
     answered.forEach(this::recordVersions);
+    recordServing(probes);
     var versions = versions(answered, probes.size() > 1);
     if (answer.what == Kind.HEALTHY && !versions.containsValue("")) {
       var unasked = run.ledger().state().outages().stream()

@@ -39,10 +39,11 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
       return refusal.get().status(ledger.state().status(false), options);
     }
     var known = bound.nodes().map(Value.NodeRef::name).collect(Collectors.toSet());
-    return ledger.state().status(false).onlyTouchedOr(known).with(commands(code));
+    var status = ledger.state().status(false).onlyTouchedOr(known);
+    return status.with(commands(code, status));
   }
 
-  private List<Command> commands(Code code) {
+  private List<Command> commands(Code code, ClusterStatus status) {
     if (!canResume()) {
       return Stream.concat(Command.AGAIN.with(Option.of(waitingFor, List.of())).stream(),
           rollback(Command.AGAIN.text() + " with --on-failure rollback")
@@ -54,29 +55,30 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
     if (clusterLost) {
       return List.of(new Command("now", "don't restore settings manually", "the run holding the lock may rely on them"),
           new Command("continue", resume, "after that run finishes"),
-          new Command("restore", abort, "after that run finishes"));
+          Command.abort(abort, "after that run finishes"));
     }
     var remark = switch (code) {
       case INTERRUPTED, UNANSWERED -> "";
       default -> Command.FIX_FIRST;
     };
     if (recording.aborting()) {
-      return new Command("restore", abort, remark)
+      return Command.abort(abort, remark)
           .with(Option.of(waitingFor, options.stream().filter(option -> !option.equals(Option.RERUN)).toList()));
     }
     var rollback = rollback("upg rollback" + recording.resumeOptions());
     return !ledger.state().isAnyNotRestored(Place.ROOT)
-        ? Command.toContinue(resume, remark, rollback, abort, Option.of(waitingFor, options))
+        ? Command.toContinue(resume, remark, rollback, abort, Option.of(waitingFor, options), status)
         : Stream
             .of(Stream
-                .of(new Command("restore", abort, "tries again to restore the settings; or restore them manually")),
+                .of(Command.abort(abort, "ends the run, and tries again to undo what is still set")),
                 Command.toResume(resume, remark, options).stream(), rollback.stream(),
                 options.stream().flatMap(option -> option.toFallBack(abort)))
             .flatMap(some -> some).toList();
   }
 
   private Optional<Command> rollback(String typed) {
-    return ledger.state().wayBack().map(way -> way.command(typed));
+    var unreachable = RunFailure.unreachable(bound, ledger);
+    return ledger.state().wayBack().map(way -> way.command(typed, unreachable));
   }
 
   private boolean canResume() {

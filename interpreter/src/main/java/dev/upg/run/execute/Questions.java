@@ -150,7 +150,7 @@ final class Questions {
   }
 
   /** Lists the temporary settings that stay in place until the answer. */
-  void reportStillSet() {
+  private void reportStillSet() {
     run.ledger().state().stillSet(OpenScope::brief).forEach(
         setting -> reporter.report(now -> new RunEvent.Drifted(now, "Still set while upg waits: " + setting)));
   }

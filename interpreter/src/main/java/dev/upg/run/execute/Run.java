@@ -17,6 +17,7 @@ import dev.upg.run.eval.DownNodes;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Globals;
 import dev.upg.run.eval.Program;
+import dev.upg.run.event.DownNow;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
@@ -93,7 +94,7 @@ public final class Run implements Stoppable {
     this.observation = new EndObservation(program, run, gates, cluster.lastCheck());
     var executor = new Executor(program, run, questions, gates, new Loops(run, nodeFailures, pause, window),
         () -> failure.mayBeRefused() ? operator.onFailure().filter(FailurePolicy::retries) : operator.onFailure(),
-        observation::stoppedServers);
+        observation::forPrompt);
     this.repeats = executor.repeatPolicy();
     this.context = new Context(program, run, new LiveEffects(run, permit::mayChange, gates::target), executor);
   }
@@ -246,6 +247,11 @@ public final class Run implements Stoppable {
   /** When the cluster's downtime must end, if the playbook has limited it. */
   public Optional<Instant> deadline() {
     return ledger.notes().downtime().deadline();
+  }
+
+  /** From any thread. */
+  public DownNow downNow() {
+    return ledger.state().downNow();
   }
 
   /** Why it didn't succeed. */

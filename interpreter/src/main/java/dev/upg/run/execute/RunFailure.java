@@ -80,15 +80,20 @@ final class RunFailure {
 
   void report(Failure cause) {
     waitingFor = cause.unanswered().isPresent() && isAllElseWell(cause) ? cause.unanswered() : Optional.empty();
-    var lost = bound.addresses().entrySet().stream()
-        .filter(node -> ledger.jobs().isLost(node.getValue()) && !ledger.isGivenUp(node.getKey()))
-        .map(Map.Entry::getKey).toList();
+    var lost = unreachable(bound, ledger);
     // Several nodes that are unreachable at once are more likely cut off than dead.
     var dead = Stream.concat(lost.stream().filter(_ -> lost.size() == 1),
         bound.addresses().keySet().stream().filter(node -> ledger.isGivenUp(node) && fallback(node).isPresent()));
     var giveUp = dead.map(node -> Option.givingUp(node, fallback(node)));
     options = Stream.concat(cause.resumeOption().or(nodeFailures::option).stream(), giveUp).toList();
     report(nodeFailures.beside(explainingDowntime(cause.diagnostic())));
+  }
+
+  /** The nodes that accept no connection, without those that were given up. */
+  static List<String> unreachable(Bound bound, Ledger ledger) {
+    return bound.addresses().entrySet().stream()
+        .filter(node -> ledger.jobs().isLost(node.getValue()) && !ledger.isGivenUp(node.getKey()))
+        .map(Map.Entry::getKey).toList();
   }
 
   /** A command that the downtime's limit has ended has no timeout of its own to raise. */

@@ -148,7 +148,7 @@ record Scopes(Ledger ledger, Reporter reporter, Clock clock, HarmfulScopes harmf
   /** @param isRepeated whether its block begins again at once */
   private void stay(ActiveScope scope, boolean isRepeated) {
     ledger.unfinished(scope.place(), true);
-    if (!isRepeated) {
+    if (!isRepeated && !scope.restoresNothing()) {
       reporter.report(now -> new RunEvent.Said(now, scope.inside().node(),
           "left in place because the block failed after a change: " + scope.open().brief()));
     }
@@ -179,6 +179,7 @@ record Scopes(Ledger ledger, Reporter reporter, Clock clock, HarmfulScopes harmf
       }
     }
     reporter.report(
-        now -> new RunEvent.ScopeEntered(now, scope.inside().node(), scope.shown(), scope.caption(), scope.isDetail()));
+        now -> new RunEvent.ScopeEntered(now, scope.inside().node(), scope.shown(), scope.caption(), scope.isDetail(),
+            scope.worksInSteps()));
   }
 }

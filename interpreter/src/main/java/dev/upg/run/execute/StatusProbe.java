@@ -8,8 +8,10 @@ import dev.upg.language.type.Type;
 import dev.upg.language.value.Value;
 import dev.upg.run.eval.CheckNames;
 import dev.upg.run.eval.Frame;
+import dev.upg.run.event.Serving;
 import dev.upg.run.history.Outage;
 import dev.upg.run.journal.ServerId;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.Set;
 final class StatusProbe implements HealthCheck {
   private final BoundProbe probe;
   private volatile Map<String, String> versions = Map.of();
+  private volatile Optional<List<String>> otherProblems = Optional.empty();
 
   private StatusProbe(BoundProbe probe) {
     this.probe = probe;
@@ -80,12 +83,29 @@ final class StatusProbe implements HealthCheck {
       found.put(field(server, "name").show(),
           field(server, "version") instanceof Value.None ? "" : field(server, "version").show());
     }
+    // The library of an older run has no such field.
+    otherProblems = status.get("other_problems") instanceof Value.Items problems
+        ? Optional.of(problems.values().stream().map(Value::show).toList())
+        : Optional.empty();
     versions = found;
     return new Finding(Gate.problem(field(status, "problems")), Set.of());
   }
 
   private static Value field(Map<String, Value> record, String name) {
     return Objects.requireNonNull(record.get(name));
+  }
+
+  /** A copy that hasn't been asked. */
+  StatusProbe anew() {
+    return new StatusProbe(probe);
+  }
+
+  /** Empty until it has answered. */
+  Optional<Serving> serving(Instant now) {
+    var found = versions;
+    var responding = found.keySet().stream().filter(server -> !found.get(server).isEmpty()).toList();
+    var silent = found.keySet().stream().filter(server -> found.get(server).isEmpty()).toList();
+    return found.isEmpty() ? Optional.empty() : Optional.of(new Serving(now, responding, silent, otherProblems));
   }
 
   /** By server, once it has been asked; empty for one that doesn't respond. */

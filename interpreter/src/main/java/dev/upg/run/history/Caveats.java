@@ -1,5 +1,6 @@
 package dev.upg.run.history;
 
+import dev.upg.language.diagnostic.Names;
 import dev.upg.language.library.LibrarySource;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.event.RunEvent;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
@@ -19,6 +21,7 @@ public final class Caveats {
   private final Map<String, List<String>> rows = new LinkedHashMap<>();
   /** What the screen shows in place of a text that quotes the library. */
   private final Map<String, String> brief = new HashMap<>();
+  private final List<RunEvent.Accepted> accepted = new ArrayList<>();
 
   public static Caveats of(RunRecord run) {
     var caveats = new Caveats();
@@ -54,6 +57,7 @@ public final class Caveats {
           .forEach(scope -> add("not restored", scope));
     } else if (event instanceof RunEvent.Accepted e) {
       add("accepted", e.line());
+      accepted.add(e);
     } else if (event instanceof RunEvent.Remarked e) {
       add(e.title(), e.text());
     } else if (event instanceof RunEvent.Edited e) {
@@ -68,6 +72,19 @@ public final class Caveats {
     rows.computeIfAbsent(title, any -> new ArrayList<>()).add(text);
   }
 
+  /** Equal findings of several nodes take one line. */
+  private void mergeAccepted() {
+    accepted.stream().filter(finding -> finding.node().isPresent())
+        .collect(Collectors.groupingBy(finding -> List.of(finding.code(), finding.text(), finding.reason()))).values()
+        .forEach(same -> {
+          var first = same.getFirst();
+          var nodes = Names.of(same.stream().flatMap(finding -> finding.node().stream()).toList());
+          var merged = new RunEvent.Accepted(first.at(), first.code(), Optional.of(nodes), first.text(),
+              first.reason());
+          same.forEach(finding -> brief.put(finding.line(), merged.line()));
+        });
+  }
+
   /** Passes each title with its texts. */
   public void forEach(BiConsumer<String, List<String>> action) {
     rows.forEach(action);
@@ -75,6 +92,7 @@ public final class Caveats {
 
   /** The same without the library's scripts. */
   public void forEachVisible(BiConsumer<String, List<String>> action) {
+    mergeAccepted();
     rows.forEach((title, texts) -> action.accept(title,
         texts.stream().map(text -> brief.getOrDefault(text, text)).distinct().toList()));
   }

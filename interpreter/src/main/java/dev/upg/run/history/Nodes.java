@@ -50,6 +50,7 @@ final class Nodes {
     boolean isToReturn;
     boolean isExcluded;
     boolean isGivenUp;
+    Optional<String> installed = Optional.empty();
     final SeenVersion version = new SeenVersion();
     final NodeServers servers;
 
@@ -113,6 +114,7 @@ final class Nodes {
       }
       case Moment.Hosts hosts -> serversOf(hosts.node()).hosts(hosts.servers());
       case Moment.FoundResponding found -> work(found.node()).isResponding = true;
+      case Moment.Installed files -> work(files.node()).installed = Optional.of(files.version());
       case Moment.AllUp up -> all.values().forEach(node -> {
         node.isFoundDown = false;
         node.servers.forgetFindings(false);
@@ -250,8 +252,9 @@ final class Nodes {
     } else if (state == State.NOT_TOUCHED && node.isToReturn && !node.isExcluded) {
       detail = Optional.of(Detail.NOT_ROLLED_BACK);
     }
+    var several = servers(node);
     var status = new ClusterStatus.Node(node.name, state, node.version.last(), node.version.isOutdatedBy(node.changes),
-        isIdle && !node.isChanged, detail, servers(node));
+        isIdle && !node.isChanged, detail, several, node.installed.filter(_ -> several.isEmpty()));
     var changes = new LinkedHashMap<Place, Change>();
     node.attempts.stream().filter(ChangeAttempt::wasSent).forEach(one -> changes.putLast(one.key, one.change));
     return new NodeState(status, isFinished, Optional.ofNullable(node.lastTurn), node.isExcluded,

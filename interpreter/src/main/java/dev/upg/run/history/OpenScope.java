@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,9 +19,10 @@ import java.util.stream.Stream;
  * @param leaveText the same of {@code leave as}
  * @param isUnsure whether no change of its {@code enter} is known to have succeeded
  * @param failure why the latest process couldn't restore it; may be empty
+ * @param restoresNothing see {@link Entry.ScopeEntered}
  */
 public record OpenScope(String shown, Optional<String> node, Map<String, String> before, String enterText,
-    String leaveText, boolean isUnsure, String failure, boolean isHarmful) {
+    String leaveText, boolean isUnsure, String failure, boolean isHarmful, boolean restoresNothing) {
   /** A longer value isn't shown on the screen. */
   private static final int LONGEST = 40;
 
@@ -30,7 +32,7 @@ public record OpenScope(String shown, Optional<String> node, Map<String, String>
 
   static OpenScope of(Entry.ScopeEntered entered, boolean isUnsure, String failure) {
     return new OpenScope(entered.shown(), entered.node().or(entered.place()::itemName), entered.before(),
-        entered.enterText(), entered.leaveText(), isUnsure, failure, entered.harmful());
+        entered.enterText(), entered.leaveText(), isUnsure, failure, entered.harmful(), entered.restoresNothing());
   }
 
   public String withFailure(Function<OpenScope, String> shown) {
@@ -39,7 +41,7 @@ public record OpenScope(String shown, Optional<String> node, Map<String, String>
 
   /** Its texts go too, since they may hold values. */
   public OpenScope withoutValues() {
-    return new OpenScope(shown, node, Map.of(), "", "", isUnsure, "", isHarmful);
+    return new OpenScope(shown, node, Map.of(), "", "", isUnsure, "", isHarmful, restoresNothing);
   }
 
   /** For files and programs: the call with every saved value, as {@code drained(node) (on kv-2, weight was 100)}. */
@@ -54,8 +56,10 @@ public record OpenScope(String shown, Optional<String> node, Map<String, String>
 
   /** For the screen: its texts, or else the call and the short values. */
   public String brief() {
-    var facts = leaveText.isEmpty() ? values(LONGEST) : List.of("restore " + leaveText);
-    return line(enterText.isEmpty() ? shown : enterText, facts);
+    var set = node.map(name -> name + ": ").orElse("") + (enterText.isEmpty() ? shown : enterText);
+    var facts = Stream.concat(Stream.of("may not have been set").filter(_ -> isUnsure),
+        leaveText.isEmpty() ? values(LONGEST).stream() : Stream.of("restore " + leaveText));
+    return Stream.concat(Stream.of(set), facts).collect(Collectors.joining("; "));
   }
 
   /** For a setting that only the operator can restore: its texts, or else the call, with every saved value. */

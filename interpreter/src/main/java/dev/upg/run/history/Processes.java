@@ -1,6 +1,7 @@
 package dev.upg.run.history;
 
 import dev.upg.run.event.ClusterStatus.Health;
+import dev.upg.run.event.Serving;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Moment;
 import dev.upg.run.journal.Moment.GivenAnswer;
@@ -20,6 +21,7 @@ final class Processes {
   final List<String> restored = new ArrayList<>();
   boolean isStopping;
   Optional<Health> health = Optional.empty();
+  Optional<Serving> serving = Optional.empty();
   Optional<Entry.Ended> ended = Optional.empty();
 
   void apply(Entry entry) {
@@ -37,6 +39,7 @@ final class Processes {
         restored.clear();
         isStopping = false;
         health = Optional.empty();
+        serving = Optional.empty();
         ended = Optional.empty();
       }
       case Entry.Ended end -> ended = Optional.of(end);
@@ -46,6 +49,7 @@ final class Processes {
       case GivenAnswer answer -> answers.add(answer);
       case Moment.Stopping stop -> isStopping = true;
       case Moment.Health check -> health = Optional.of(new Health(check.at(), check.passes(), check.text()));
+      case Moment.FoundServing found -> serving = Optional.of(found.serving());
       default -> {
       }
     }

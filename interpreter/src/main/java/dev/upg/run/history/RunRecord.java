@@ -5,7 +5,6 @@ import dev.upg.run.event.Cause;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
 import dev.upg.run.event.RunEvent;
-import dev.upg.run.journal.DamagedJournal;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.Moment.GivenAnswer;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * What a journal tells a person about its run.
@@ -133,7 +133,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
   }
 
   public List<String> openScopes(Function<OpenScope, String> shown) {
-    return RunState.stillSet(inherited, scopes.stream().map(shown), givenUp);
+    return RunState.stillSet(inherited, scopes.stream().filter(scope -> !scope.restoresNothing()).map(shown), givenUp);
   }
 
   /** One line that names the harmful scopes that no process is in charge of, the innermost first. */
@@ -166,9 +166,15 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
 
   /** What the operator can type to continue it or to end it. */
   public List<Command> commands() {
-    return Command.toContinue(resume(), state == State.FAILED ? Command.FIX_FIRST : "",
-        wayBack.map(way -> way.command(command("rollback"))), abort(),
-        ClusterStatus.Option.of(waitingFor, options));
+    return commands(true);
+  }
+
+  /** @param namesRun false if the commands would choose this run anyway */
+  public List<Command> commands(boolean namesRun) {
+    UnaryOperator<String> typed = name -> namesRun ? command(name) : "upg " + name + secretOptions();
+    return Command.toContinue(typed.apply("resume"), state == State.FAILED ? Command.FIX_FIRST : "",
+        wayBack.map(way -> way.command(typed.apply("rollback"), List.of())), typed.apply("abort"),
+        ClusterStatus.Option.of(waitingFor, options), status);
   }
 
   /** The state of each node in words, by name. */

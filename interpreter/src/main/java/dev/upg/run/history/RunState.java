@@ -1,10 +1,12 @@
 package dev.upg.run.history;
 
 import dev.upg.language.diagnostic.Names;
+import dev.upg.language.meaning.Availability;
 import dev.upg.language.value.Value;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Health;
 import dev.upg.run.event.ClusterStatus.State;
+import dev.upg.run.event.DownNow;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
@@ -212,6 +214,15 @@ public final class RunState {
         .filter(node -> !fold.givenUp.containsKey(node)).distinct().toList();
   }
 
+  /** The servers that the run has taken down, and not found up again. */
+  public synchronized DownNow downNow() {
+    var titles = fold.outages.all()
+        .filter(outage -> outage.state().isOutage() && !outage.mayServe() && !fold.givenUp.containsKey(outage.node()))
+        .collect(Collectors.partitioningBy(outage -> outage.state() == Availability.STOPPED,
+            Collectors.mapping(outage -> fold.nodes.title(outage.node(), outage.server()), Collectors.toList())));
+    return new DownNow(titles.get(true), titles.get(false));
+  }
+
   public synchronized boolean isFinished(Place item) {
     return tree.isFinished(item);
   }
@@ -300,7 +311,8 @@ public final class RunState {
 
   /** Each setting that is in force, also those that only a given-up node could have restored. */
   public List<String> stillSet(Function<OpenScope, String> shown) {
-    return stillSet(inherited(), scopes().stream().map(scope -> scope.withFailure(shown)), givenUp());
+    var toRestore = scopes().stream().filter(scope -> !scope.restoresNothing());
+    return stillSet(inherited(), toRestore.map(scope -> scope.withFailure(shown)), givenUp());
   }
 
   static List<String> stillSet(List<String> inherited, Stream<String> scopes, List<Entry.GivenUp> givenUp) {
@@ -325,7 +337,7 @@ public final class RunState {
 
   public synchronized ClusterStatus status(boolean isRunning) {
     return new ClusterStatus(nodes(isRunning).stream().map(NodeState::status).toList(), stillSet(OpenScope::text),
-        fold.processes.health.map(this::doubted), List.of(), stillSet(OpenScope::brief));
+        fold.processes.health.map(this::doubted), List.of(), stillSet(OpenScope::brief), fold.processes.serving);
   }
 
   /** A check that passes doesn't outweigh a node that may be down. */

@@ -52,6 +52,14 @@ public record WayBack(String playbook, Map<String, Map<String, String>> nodes, M
     return new WayBack(playbook, some, reported, obstacle);
   }
 
+  /** The same, with an obstacle if one of its nodes is among these. */
+  public WayBack needing(List<String> unreachable) {
+    var needed = unreachable.stream().filter(nodes::containsKey).toList();
+    return needed.isEmpty() || obstacle.isPresent()
+        ? this
+        : new WayBack(playbook, nodes, reported, Optional.of("it needs a connection to " + Names.of(needed)));
+  }
+
   /** With defaults for the parameters that weren't recorded, and with those that replace the recorded ones. */
   public WayBack with(Map<String, String> defaults, Map<String, String> given) {
     var changed = new LinkedHashMap<String, Map<String, String>>();
@@ -146,8 +154,9 @@ public record WayBack(String playbook, Map<String, Map<String, String>> nodes, M
   }
 
   /** The line of a summary that offers it, or says why not. */
-  public Command command(String typed) {
+  public Command command(String typed, List<String> unreachable) {
+    var condition = needing(unreachable).obstacle.map(why -> "; " + why).orElse("");
     return obstacle.map(why -> new Command("rollback", "not possible", why))
-        .orElseGet(() -> new Command("rollback", typed, "returns " + text()));
+        .orElseGet(() -> new Command("rollback", typed, "returns " + text() + condition));
   }
 }

@@ -198,11 +198,18 @@ public sealed interface Entry {
    * @param saved all that {@code leave} needs: a record with the scope's name, arguments and saved values. Lambdas are left out. Empty in formats 1 and 2
    * @param enterText what {@code enter as} says; may be empty, like {@code leaveText}
    * @param harmful whether it has that mark
+   * @param restoresNothing whether the library says, with an empty {@code leave as}, that it sets nothing that lasts
    */
   record ScopeEntered(Instant at, Place place, Optional<String> node, String shown, Map<String, String> before,
       Optional<Answer> saved, @JsonField(written = JsonField.Written.IF_SET) String enterText,
       @JsonField(written = JsonField.Written.IF_SET) String leaveText,
-      @JsonField(written = JsonField.Written.IF_SET) boolean harmful) implements Entry {
+      @JsonField(written = JsonField.Written.IF_SET) boolean harmful,
+      @JsonField(written = JsonField.Written.IF_SET) boolean restoresNothing) implements Entry {
+    public ScopeEntered(Instant at, Place place, Optional<String> node, String shown, Map<String, String> before,
+        Optional<Answer> saved, String enterText, String leaveText, boolean harmful) {
+      this(at, place, node, shown, before, saved, enterText, leaveText, harmful, false);
+    }
+
     public ScopeEntered {
       before = Collections.unmodifiableMap(new LinkedHashMap<>(before));
     }

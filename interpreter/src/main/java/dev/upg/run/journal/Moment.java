@@ -1,6 +1,7 @@
 package dev.upg.run.journal;
 
 import dev.upg.language.meaning.Availability;
+import dev.upg.run.event.Serving;
 import dev.upg.run.json.JsonField;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,6 +63,9 @@ public sealed interface Moment extends Entry.Unplaced {
       this(at, List.of());
     }
   }
+
+  /** After a failure: which servers responded. */
+  record FoundServing(Instant at, Serving serving) implements Moment {}
 
   /** The check of an interlock has just passed for these nodes. */
   record LastCheck(Instant at, List<String> nodes) implements Moment {}
@@ -158,6 +162,14 @@ public sealed interface Moment extends Entry.Unplaced {
     @Override
     public List<Object> subject() {
       return List.of(node, archive);
+    }
+  }
+
+  /** The installation of this version has completed on a node. */
+  record Installed(Instant at, String node, String version) implements Once {
+    @Override
+    public List<Object> subject() {
+      return List.of(node, version);
     }
   }
 

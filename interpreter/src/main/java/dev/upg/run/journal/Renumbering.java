@@ -152,7 +152,7 @@ public record Renumbering(Map<Place, Place> places, Collection<Place> again, Col
       case Entry.Done e -> new Entry.Done(e.at(), to.apply(e.place()));
       case Entry.ScopeEntered e ->
         new Entry.ScopeEntered(e.at(), to.apply(e.place()), e.node(), e.shown(), e.before(), e.saved(), e.enterText(),
-            e.leaveText(), e.harmful());
+            e.leaveText(), e.harmful(), e.restoresNothing());
       case Entry.ScopeLeaving e -> new Entry.ScopeLeaving(e.at(), to.apply(e.place()), e.completed(), e.over());
       case Entry.ScopeLeft e ->
         new Entry.ScopeLeft(e.at(), to.apply(e.place()), e.shown(), e.completed(), e.succeeded(), e.why());

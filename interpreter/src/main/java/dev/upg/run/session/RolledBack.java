@@ -97,7 +97,7 @@ public record RolledBack(Continuation run, Bound bound, Path playbook, Map<Strin
     run.record().secrets().forEach(secret -> facts.put(RunRecord.SECRET + secret, "given"));
     facts.put(WayBack.ROLLS_BACK, name());
     goal.ifPresent(version -> facts.put(WayBack.GOAL, version));
-    var settings = run.record().scopes();
+    var settings = run.record().scopes().stream().filter(scope -> !scope.restoresNothing()).toList();
     for (int i = 0; i < settings.size(); i++) {
       facts.put(WayBack.INHERITED + i, settings.get(i).brief() + ", from run " + name());
     }

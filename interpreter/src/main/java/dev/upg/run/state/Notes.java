@@ -20,6 +20,7 @@ public final class Notes {
   /** Not journaled: each process probes its nodes afresh. */
   private final Set<String> passingAgain = ConcurrentHashMap.newKeySet();
   private final Downtime downtime = new Downtime(this);
+  private final AcceptOffers offers = new AcceptOffers(this);
   private volatile Optional<Notes> leader = Optional.empty();
 
   /** A value, and whether an earlier process of the run wrote it. */
@@ -121,6 +122,10 @@ public final class Notes {
 
   public boolean isBeforeRetry(String key) {
     return beforeRetry.contains(key) || leader.filter(others -> others.isBeforeRetry(key)).isPresent();
+  }
+
+  public AcceptOffers offers() {
+    return offers;
   }
 
   public Downtime downtime() {

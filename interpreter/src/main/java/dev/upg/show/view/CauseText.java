@@ -24,7 +24,7 @@ public final class CauseText {
   /** What a command printed. The end of it matters most. */
   private static final Set<String> OUTPUT = Set.of("stderr", "stdout");
   /** The order in which facts get rows. Those that aren't listed follow. */
-  private static final List<String> PRIORITY = List.of("", "help", "stderr", MORE, "why", "node", "result", "at",
+  private static final List<String> PRIORITY = List.of("", "help", "stderr", MORE, "why", Cause.WHERE, "result",
       "command", "stdout");
   /** These get a row in every other round. */
   private static final Set<String> SECONDARY = Set.of("command", "stdout");
@@ -67,7 +67,7 @@ public final class CauseText {
       int indent = fact.name().equals(MORE) ? TITLE_INDENT : column;
       var lines = fact.text().lines().filter(line -> !line.isBlank()).map(Cells::visible).toList();
       parts.add(new Part(fact.name(), Cells.pad(label(fact), indent), lines.isEmpty() ? List.of("") : lines,
-          new Wrap(indent, width)));
+          new Wrap(fact.name().equals(MORE) ? 2 * indent : indent, width)));
     }
   }
 
@@ -194,7 +194,7 @@ public final class CauseText {
         return List.copyOf(kept);
       }
     }
-    return List.of(cut(part, part.lines.getFirst(), rows));
+    return List.of(cut(part, String.join(" ", part.lines), rows));
   }
 
   /** Ends after a word, unless the first one is too long already. */
@@ -227,10 +227,14 @@ public final class CauseText {
   private static List<String> laidOut(Part part, List<String> lines, Wrap wrap) {
     var rows = new ArrayList<String>();
     for (var line : lines) {
+      boolean continues = false;
       for (var row : wrap.rows(line, ADVICE.contains(part.name))) {
         if (rows.isEmpty() || !row.isEmpty()) {
-          rows.add(((rows.isEmpty() ? part.lead : wrap.lead(row)) + row).stripTrailing());
+          // Each line of a message is another finding, so its further rows are indented more.
+          var lead = rows.isEmpty() || (part.name.equals(MORE) && !continues) ? part.lead : wrap.lead(row);
+          rows.add((lead + row).stripTrailing());
         }
+        continues = true;
       }
     }
     return rows;

@@ -25,8 +25,9 @@ record Folding(boolean isLive) {
       case RunEvent.WaitEnded e -> run.startOf(e).filter(RunEvent.WaitStarted::detail).isPresent();
       case RunEvent.GuardEntered e -> e.detail();
       case RunEvent.Sleeping e -> e.detail() && e.duration().compareTo(LONG_PAUSE) < 0;
-      case RunEvent.ScopeEntered e -> e.detail();
-      case RunEvent.ScopeLeft e -> e.detail() && e.succeeded();
+      // The library's steps, such as hooks, have their own lines.
+      case RunEvent.ScopeEntered e -> e.detail() || (isLive && e.inSteps());
+      case RunEvent.ScopeLeft e -> (e.detail() || (isLive && e.inSteps())) && e.succeeded();
       default -> false;
     };
   }

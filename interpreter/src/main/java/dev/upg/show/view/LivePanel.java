@@ -3,6 +3,7 @@ package dev.upg.show.view;
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.run.clock.TimeText;
+import dev.upg.run.event.DownNow;
 import dev.upg.show.view.Screen.Mark;
 import dev.upg.show.view.Screen.Style;
 import dev.upg.show.view.TextView.Keys;
@@ -29,7 +30,7 @@ record LivePanel(Screen screen) {
   record Line(Style style, String text) {}
 
   /** Empty before the run begins and after its end; no line is wider than the screen, and they take half of it at most. */
-  List<Line> lines(LiveRun run, Keys keys, Instant now) {
+  List<Line> lines(LiveRun run, DownNow down, Keys keys, Instant now) {
     if (!run.isRunning()) {
       return List.of();
     }
@@ -43,11 +44,14 @@ record LivePanel(Screen screen) {
     if (run.loop().filter(loop -> loop.isAtWork() || !run.paused().isEmpty()).isEmpty()) {
       below.add(new Line(Style.PLAIN, work(run, now, width)));
     }
+    run.restoring().ifPresent(
+        reason -> below.add(new Line(Style.RED, screen.cut("Restoring after a failure: " + reason, width))));
+    down(down).ifPresent(line -> below.add(new Line(line.style, screen.cut(line.text, width))));
     if (!run.scopes().isEmpty()) {
       below.add(new Line(Style.DIM, screen.cut("Temporary settings: " + Names.of(run.scopes()), width)));
     }
     if (keys.keys()) {
-      below.add(keys(run, keys, width));
+      below.add(keys(run, down, keys, width));
     }
     var lines = new ArrayList<Line>();
     lines.add(new Line(Style.DIM, header(run, keys, now, width)));
@@ -55,6 +59,16 @@ record LivePanel(Screen screen) {
     run.loop().ifPresent(loop -> lines.addAll(nodes(run, loop, now, room, width)));
     lines.addAll(below);
     return lines;
+  }
+
+  private static Optional<Line> down(DownNow down) {
+    if (!down.stopped().isEmpty()) {
+      return Optional.of(new Line(Style.RED, "Down now: " + Cells.oneLine(Names.of(down.stopped())) + ". If you stop, "
+          + (down.stopped().size() == 1 ? "it stays down" : "they stay down")));
+    }
+    return down.unverified().isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Line(Style.YELLOW, "May still be down: " + Cells.oneLine(Names.of(down.unverified()))));
   }
 
   private String header(LiveRun run, Keys keys, Instant now, int width) {
@@ -136,10 +150,12 @@ record LivePanel(Screen screen) {
         .orElseGet(() -> screen.mark(Mark.BEGINS) + " running  " + TimeText.whole(run.elapsed(now))), width);
   }
 
-  private Line keys(LiveRun run, Keys keys, int width) {
+  private Line keys(LiveRun run, DownNow down, Keys keys, int width) {
     if (keys.stopping()) {
-      return new Line(Style.YELLOW,
-          screen.cut("press s again to finish running commands, restore settings and stop", width));
+      var effect = down.stopped().isEmpty()
+          ? "finish running commands, restore settings and stop"
+          : "stop, and leave " + Cells.oneLine(Names.of(down.stopped())) + " down; p pauses after this turn";
+      return new Line(Style.YELLOW, screen.cut("press s again to " + effect, width));
     }
     var pause = keys.pausing() || !run.paused().isEmpty() ? "p continue" : "p pause before the next node";
     return new Line(Style.DIM,

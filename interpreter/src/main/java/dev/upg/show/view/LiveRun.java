@@ -1,5 +1,6 @@
 package dev.upg.show.view;
 
+import dev.upg.language.diagnostic.Cells;
 import dev.upg.run.event.RunEvent;
 import dev.upg.show.view.LiveLoop.State;
 import java.time.Duration;
@@ -27,6 +28,7 @@ final class LiveRun {
   private Optional<Instant> started = Optional.empty();
   private final Set<String> paused = new LinkedHashSet<>();
   private Set<String> begunBefore = Set.of();
+  private Optional<String> restoring = Optional.empty();
 
   void on(RunEvent event) {
     switch (event) {
@@ -62,6 +64,8 @@ final class LiveRun {
       case RunEvent.ScopeLeft e ->
         scopes.reversed().stream().filter(scope -> scope.scope().equals(e.scope()) && scope.node().equals(e.node()))
             .findFirst().ifPresent(scopes::remove);
+      case RunEvent.Restoring e -> restoring = e.reason().lines().findFirst().map(Cells::oneLine);
+      case RunEvent.Asked _ -> restoring = Optional.empty();
       case RunEvent.Paused e -> paused.add(e.node());
       case RunEvent.WentOn e -> paused.remove(e.node());
       default -> {
@@ -69,7 +73,13 @@ final class LiveRun {
     }
   }
 
+  /** The failure after which something is being restored. */
+  Optional<String> restoring() {
+    return restoring;
+  }
+
   private void ended(RunEvent.NodeEnded e) {
+    restoring = restoring.filter(_ -> e.helper() || !e.succeeded());
     var loop = loops.stream().filter(each -> each.has(e.node(), State.AT_WORK)).findFirst();
     loop.ifPresent(its -> {
       its.end(e);
@@ -134,7 +144,10 @@ final class LiveRun {
   private Optional<Work> latest(Predicate<Optional<String>> where) {
     var all = new ArrayList<Work>();
     steps.stream().filter(step -> where.test(step.started().node())).forEach(all::add);
-    commands.values().stream().filter(command -> where.test(Optional.of(command.started().node()))).forEach(all::add);
+    boolean hasStep = !all.isEmpty();
+    // The library's probes say less than the step that they serve.
+    commands.values().stream().filter(command -> where.test(Optional.of(command.started().node())))
+        .filter(command -> !hasStep || command.started().changes() || !command.started().detail()).forEach(all::add);
     waits.values().stream().filter(wait -> where.test(wait.started().node())).forEach(all::add);
     return all.reversed().stream().findFirst();
   }

@@ -24,25 +24,31 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * What matters about a run at 2 a.m.: what is done, what is half done and set, what isn't begun, and what to type next.
  *
  * @param returned by node, the rollback that has returned it. What this run did there is no longer its state
+ * @param isDefault whether a command without a run's name means this run
+ * @param isVerbose whether it lists the processes, the last changes and the report
  */
 public record RunPage(RunRecord record, Optional<String> damage, Map<String, String> returned, ZoneId zone,
-    Screen screen, List<String> lines) {
+    Screen screen, boolean isDefault, boolean isVerbose, List<String> lines) {
   private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
   /** So many of a node's last changes are shown. */
   private static final int CHANGES = 3;
   private static final int LONGEST = 100;
 
   /** @param log where its log is, as seen from here */
-  public static List<String> lines(EarlierRuns.Found run, String log, ZoneId zone, Screen screen) {
+  public static List<String> lines(EarlierRuns.Found run, String log, ZoneId zone, Screen screen, boolean isDefault,
+      boolean isVerbose) {
     // A damaged journal is shown as far as it can be read.
     var damage = run.record().isEmpty() ? Optional.of(run.damage()) : Optional.<String>empty();
     return run.record().or(run::before)
-        .map(record -> new RunPage(record, damage, returned(record), zone, screen, new ArrayList<>()).write(log))
+        .map(record -> new RunPage(record, damage, returned(record), zone, screen, isDefault, isVerbose,
+            new ArrayList<>()).write(log))
         .orElseGet(() -> List.of(run.folder().name() + ": " + run.damage()));
   }
 
@@ -59,10 +65,12 @@ public record RunPage(RunRecord record, Optional<String> damage, Map<String, Str
       record.harm().ifPresent(harm -> lines.add(screen.paint(Style.RED, Cells.oneLine(harm))));
     }
     lines.add(record.opened().facts().getOrDefault("title", ""));
-    record.cluster().ifPresent(cluster -> row("cluster", cluster));
-    row("run", record.folder().name());
-    record.processes().forEach(process -> row("", process.how() + " by " + process.user() + "@" + process.host()
-        + ", process " + process.pid() + ", " + STAMP.format(process.at().atZone(zone))));
+    row("run", record.folder().name() + record.cluster().map(cluster -> " of cluster " + cluster).orElse("")
+        + record.processes().stream().map(process -> ", by " + process.user() + "@" + process.host())
+            .reduce((_, last) -> last).orElse(""));
+    record.processes().stream().filter(_ -> isVerbose)
+        .forEach(process -> row("", process.how() + " by " + process.user() + "@" + process.host()
+            + ", process " + process.pid() + ", " + STAMP.format(process.at().atZone(zone))));
     row("state", damage.map(why -> "damaged: " + why).orElseGet(() -> state() + ", last update " + STAMP.format(record
         .last().atZone(zone))));
     damage.ifPresent(why -> row("", "last readable state, from " + STAMP.format(record.last().atZone(zone)) + ":"));
@@ -80,7 +88,8 @@ public record RunPage(RunRecord record, Optional<String> damage, Map<String, Str
             + record.folder().storeOption() + "`");
       }
     });
-    record.rollsBack().ifPresent(run -> row("rolls back", "run " + run));
+    record.rollsBack().ifPresent(run -> row("rolls back",
+        "run " + run + record.rollbackGoal().map(goal -> ", on the way to " + goal).orElse("")));
     rows("rolled back", returned.values().stream().distinct()
         .map(run -> Names.of(returned.keySet().stream().filter(node -> run.equals(returned.get(node))).toList())
             + ", by run " + run)
@@ -111,7 +120,7 @@ public record RunPage(RunRecord record, Optional<String> damage, Map<String, Str
       return word
           + (record.waits().isPresent() ? ": waiting for an answer" : record.stopping() ? ": stopping" : "");
     }
-    boolean tellsWhy = !record.why().isEmpty() && record.state() != RunRecord.State.ABORTED;
+    boolean tellsWhy = !record.why().isEmpty() && record.state() != RunRecord.State.ABORTED && record.cause().isEmpty();
     return word + (tellsWhy ? ": " + record.why() : "");
   }
 
@@ -134,7 +143,9 @@ public record RunPage(RunRecord record, Optional<String> damage, Map<String, Str
   }
 
   private void changes(NodeState node) {
-    var changes = last(node);
+    // A completed start would read as a running server, and the cause says what has failed.
+    var changes = last(node).stream()
+        .filter(change -> isVerbose || record.cause().isEmpty() || change.outcome() == Change.Outcome.UNKNOWN).toList();
     changes.forEach(change -> row(change == changes.getFirst() ? "last changes" : "",
         Words.CLOCK.format(change.at().atZone(zone)) + " " + node.name() + ": " + where(node, change.intent())
             + shown(change.intent().title()) + switch (change.outcome()) {
@@ -160,20 +171,26 @@ public record RunPage(RunRecord record, Optional<String> damage, Map<String, Str
     var status = new ClusterStatus(
         record.status().nodes().stream().filter(node -> !returned.containsKey(node.name())).toList(),
         record.openScopes(),
-        record.status().health().map(RunPage::dated), commands(), record.openScopes(OpenScope::brief));
+        record.status().health().map(RunPage::dated), commands(), record.openScopes(OpenScope::brief),
+        record.status().serving());
     var below = new ArrayList<String>();
     if (canGoOn() && !record.secrets().isEmpty()) {
       below.addAll(StatusBlock.row("",
           "FILE must set " + String.join(", ", record.secrets()) + ": secrets aren't stored", Style.PLAIN, screen));
     }
-    below.addAll(StatusBlock.commands(List.of(new Command("log", log, ""),
-        new Command("report", "upg report " + record.folder().name() + record.folder().storeOption(),
-            "generates an HTML report")),
+    var report = new Command("report", "upg report " + record.folder().name() + record.folder().storeOption(),
+        "generates an HTML report");
+    below.addAll(StatusBlock.commands(
+        Stream.concat(Stream.of(new Command("log", log, "")), Stream.of(report).filter(_ -> isVerbose || !canGoOn()))
+            .toList(),
         screen));
     var state = StatusBlock.lines(status, record.isEndUnknown() ? "may be set" : "still set",
         status.briefSettings(), screen, zone);
     var ending = new Ending(record.cause(), record.waitingFor().isPresent(), status.commands(), screen);
-    lines.addAll(ending.lines(state, below, 0));
+    // The title must stay on the screen too.
+    var above = Stream.concat(lines.stream(), state.stream()).toList();
+    lines.clear();
+    lines.addAll(ending.lines(above, below, 0, OptionalInt.empty()));
   }
 
   /** A check that passed when the run ended says nothing of now. */
@@ -196,7 +213,7 @@ public record RunPage(RunRecord record, Optional<String> damage, Map<String, Str
     if (record.state().canGoOn() && !record.isResumable()) {
       return Command.AGAIN.with(ClusterStatus.Option.of(record.waitingFor(), List.of()));
     }
-    return canGoOn() ? record.commands() : List.of();
+    return canGoOn() ? record.commands(!isDefault) : List.of();
   }
 
   private boolean canGoOn() {

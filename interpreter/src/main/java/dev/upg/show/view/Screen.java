@@ -3,6 +3,8 @@ package dev.upg.show.view;
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.run.event.RunEvent;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Where a text view is shown.
@@ -26,6 +28,24 @@ public record Screen(boolean live, boolean colour, boolean unicode, IntSupplier 
   /** Off a terminal no line is cut or wrapped: a log is searched rather than looked at. */
   int lineWidth() {
     return live ? width.getAsInt() : Integer.MAX_VALUE;
+  }
+
+  /** Breaks the lines that are too long for a terminal between words. Text in backticks stays whole, so that it can be copied. */
+  public String wrapped(String text) {
+    return Stream.of(text.split("\n", -1)).map(this::wrappedLine).collect(Collectors.joining("\n"));
+  }
+
+  private String wrappedLine(String line) {
+    if (Cells.width(line) <= lineWidth()) {
+      return line;
+    }
+    var words = line.strip();
+    var lead = line.substring(0, line.indexOf(words));
+    var end = line.substring(lead.length() + words.length());
+    // An indented line that begins with `upg` is a command, which the terminal wraps without a break.
+    return words.startsWith("upg ") && !lead.isEmpty()
+        ? line
+        : String.join("\n", new Wrap(lead.length() + 2, lineWidth()).beside(lead, words, true)) + end;
   }
 
   String mark(Mark mark) {

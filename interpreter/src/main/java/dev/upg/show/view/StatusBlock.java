@@ -6,6 +6,7 @@ import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
 import dev.upg.run.event.ClusterStatus.Node;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.event.Serving;
 import dev.upg.run.history.Caveats;
 import dev.upg.show.view.Screen.Style;
 import java.time.ZoneId;
@@ -15,13 +16,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * How the cluster is, on a few lines: which nodes run which version, which may be down, what is still set, whether the health check passes, what can be
- * typed. The same at the end of a run and in {@code upg show}.
+ * How the cluster is, on a few lines: whether it serves, which nodes are down, which run which version, what is still set, what can be typed. The same at
+ * the failure prompt, at the end of a run and in {@code upg show}.
  */
 public final class StatusBlock {
   private static final int TITLE = 13;
   /** So many nodes that may be down are named: somebody has to look after each. */
   private static final int MAY_BE_DOWN = 50;
+
+  /** A longer command doesn't move the remarks of the others. */
+  private static final int ALIGNED = 40;
 
   private final Screen screen;
   private final List<String> lines = new ArrayList<>();
@@ -45,11 +49,47 @@ public final class StatusBlock {
    */
   static List<String> lines(ClusterStatus status, String title, List<String> settings, Screen screen, ZoneId zone) {
     var block = new StatusBlock(screen);
+    var serving = status.serving().filter(found -> !found.silent().isEmpty());
+    serving.ifPresent(found -> block.serving(found, zone));
+    // The check of the others has all that the whole cluster's would add. A log is searched for both.
+    boolean isExplained = screen.live() && serving.flatMap(Serving::otherProblems).isPresent();
+    status.health().filter(_ -> !isExplained).ifPresent(health -> block.health(health, zone));
+    if (status.health().isEmpty() && serving.isEmpty()) {
+      status.serving().ifPresent(found -> block.serving(found, zone));
+    }
     block.nodes(status.nodes());
     block.rows(title, settings.isEmpty() ? List.of("nothing") : settings,
         settings.isEmpty() ? Style.PLAIN : Style.YELLOW);
-    status.health().ifPresent(health -> block.health(health, zone));
     return block.lines;
+  }
+
+  /** For the failure prompt. Empty if the run has changed nothing, and knows nothing of the cluster. */
+  static List<String> beforePrompt(ClusterStatus status, Screen screen, ZoneId zone) {
+    var block = new StatusBlock(screen);
+    status.serving().ifPresent(found -> block.serving(found, zone));
+    block.nodes(status.nodes().stream().filter(node -> node.state() == ClusterStatus.State.MAY_BE_DOWN).toList());
+    block.rows("still set", status.briefSettings(), Style.YELLOW);
+    return block.lines;
+  }
+
+  private void serving(Serving found, ZoneId zone) {
+    var silent = Cells.oneLine(Names.of(found.silent(), MAY_BE_DOWN));
+    var time = " (" + Words.CLOCK.format(found.at().atZone(zone)) + ")";
+    if (found.silent().isEmpty()) {
+      row("cluster", "all servers respond" + time, Style.PLAIN);
+    } else if (found.responding().isEmpty()) {
+      row("cluster", "NO SERVER RESPONDS to upg" + time, Style.RED);
+    } else if (found.otherProblems().isEmpty()) {
+      int all = found.responding().size() + found.silent().size();
+      row("cluster", found.responding().size() + " of " + all + " servers respond; not " + silent + time, Style.RED);
+    } else if (found.otherProblems().get().isEmpty()) {
+      row("cluster", "serving without " + silent + ": the rest passes the health check" + time, Style.YELLOW);
+    } else {
+      var problems = found.otherProblems().get();
+      row("cluster", "MAY NOT BE SERVING: no response from " + silent + ", and the rest fails the health check: "
+          + Cells.oneLine(problems.getFirst()) + (problems.size() > 1 ? Names.more(problems.size() - 1) : "") + time,
+          Style.RED);
+    }
   }
 
   static List<String> lines(RunEvent.Observed observed, Screen screen, ZoneId zone) {
@@ -78,10 +118,13 @@ public final class StatusBlock {
 
   private void nodes(List<Node> nodes) {
     var groups = new LinkedHashMap<String, List<Node>>();
-    nodes.stream().sorted(Comparator.comparing(Node::state))
+    nodes.stream()
+        .sorted(Comparator.comparing((Node node) -> style(node) != Style.RED).thenComparing(node -> !node.isDown())
+            .thenComparing(Node::state))
         .forEach(node -> groups.computeIfAbsent(state(node), state -> new ArrayList<>()).add(node));
-    groups.forEach(
-        (state, group) -> row(lines.isEmpty() ? "nodes" : "", names(group) + ": " + state, style(group.getFirst())));
+    int first = lines.size();
+    groups.forEach((state, group) -> row(lines.size() == first ? "nodes" : "", names(group) + ": " + state,
+        style(group.getFirst())));
   }
 
   static Style style(Node node) {
@@ -107,6 +150,11 @@ public final class StatusBlock {
       return Cells.oneLine(node.labelByServer() + " (" + String.join(", ", versions) + ")");
     }
     boolean isKnown = !node.changedSince();
+    if (node.state() == ClusterStatus.State.MAY_BE_DOWN && !isKnown) {
+      return Cells
+          .oneLine(node.labelByServer() + node.installed().map(version -> " after installing " + version).orElse("")
+              + node.version().map(version -> " (was " + version + ")").orElse(""));
+    }
     var version = node.version().map(Cells::oneLine).filter(text -> isKnown || node.state() != ClusterStatus.State.DONE)
         .map(text -> (isKnown ? "" : "was ") + text + ", ").orElse("");
     return version + Cells.oneLine(node.labelByServer());
@@ -115,7 +163,7 @@ public final class StatusBlock {
   /** A command is never broken. If a remark doesn't fit beside its command, it goes below. */
   static List<String> commands(List<Command> commands, Screen screen) {
     int longest = commands.stream().filter(command -> !command.remark().isEmpty())
-        .mapToInt(command -> Cells.width(command.text())).max().orElse(0);
+        .mapToInt(command -> Cells.width(command.text())).filter(width -> width <= ALIGNED).max().orElse(0);
     var lines = new ArrayList<String>();
     for (var command : commands) {
       var text = Cells.visible(command.text());
@@ -123,6 +171,9 @@ public final class StatusBlock {
       var remark = " ".repeat(Math.max(0, longest - Cells.width(text))) + "   " + command.remark();
       if (command.remark().isEmpty() || TITLE + Cells.width(text + remark) <= screen.lineWidth()) {
         lines.add((line + remark).stripTrailing());
+      } else if (Cells.width(text) <= longest && 2 * (TITLE + longest) < screen.lineWidth()) {
+        lines.addAll(new Wrap(TITLE + longest + 3, screen.lineWidth())
+            .beside(line + " ".repeat(longest - Cells.width(text) + 3), command.remark(), true));
       } else {
         lines.add(line);
         lines.addAll(row("", command.remark(), Style.PLAIN, screen));
@@ -146,7 +197,7 @@ public final class StatusBlock {
     int indent = Math.max(TITLE, Cells.width(title) + 1);
     var wrap = new Wrap(indent, screen.lineWidth());
     var lines = new ArrayList<String>();
-    for (var row : wrap.rows(text, text.contains("`upg "))) {
+    for (var row : wrap.rows(text, true)) {
       lines.add(((lines.isEmpty() ? screen.paint(Style.DIM, Cells.pad(title, indent)) : wrap.lead(row))
           + screen.paint(style, row)).stripTrailing());
     }

@@ -16,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -90,7 +92,8 @@ final class Summary {
         row.before = e.before().or(() -> row.before);
         row.after = e.after().or(() -> row.after);
       }
-      case RunEvent.ScopeLeft e -> scopes.computeIfAbsent(Cells.oneLine(e.scope()), any -> new ArrayList<>()).add(e);
+      case RunEvent.ScopeLeft e when !e.isSilent() ->
+        scopes.computeIfAbsent(Cells.oneLine(e.scope()), any -> new ArrayList<>()).add(e);
       case RunEvent.StepStarted e -> e.node().ifPresent(node -> row(node).leftSomethingOut());
       case RunEvent.Decided e when e.decision() == RunEvent.Decision.SKIP -> {
         skipped.row(Cell.of(e.node().map(Cells::visible).orElse("")), Cell.of(Cells.oneLine(e.statement())),
@@ -112,13 +115,17 @@ final class Summary {
    * Of a run that didn't succeed, the {@link Ending} says all there is to say of nodes and settings.
    *
    * @param here what the run took on this machine, where its own clock is another one
+   * @param rowsSince how far up the screen has a cause already, if it has
    */
-  List<String> lines(RunEvent.RunEnded end, Optional<Duration> here, ZoneId zone) {
-    var tables = end.status().isEmpty()
-        ? List.of(nodes(end.nodes()), scopes(), skipped, failing, measured)
-        : List.of(skipped, failing, measured);
+  List<String> lines(RunEvent.RunEnded end, Optional<Duration> here, ZoneId zone,
+      Function<Cause, OptionalInt> rowsSince) {
     var lines = new ArrayList<String>();
-    tables.forEach(table -> addSection(table.lines(screen, screen.lineWidth()), lines));
+    if (end.status().isEmpty()) {
+      // The transcript has the steps that are cut off here.
+      addSection(nodes(end.nodes()).lines(screen, screen.lineWidth()), lines);
+      addSection(scopes().wrapped(screen), lines);
+    }
+    Stream.of(skipped, failing, measured).forEach(table -> addSection(table.wrapped(screen), lines));
     addSection(StatusBlock.lines(caveats, screen), lines);
     observed.ifPresent(found -> addSection(StatusBlock.lines(found, screen, zone), lines));
     var state = new ArrayList<>(List.of(outcome(end, here)));
@@ -132,7 +139,9 @@ final class Summary {
     var commands = end.status().map(ClusterStatus::commands).orElse(List.of());
     var ending = new Ending(cause, end.waitingFor().isPresent(), commands, screen);
     // The view adds the log's name, and whether nothing was changed.
-    lines.addAll(ending.lines(state, List.of(), end.unchanged() ? 2 : 1));
+    int above = Wrap.height(lines, screen.lineWidth());
+    var since = cause.stream().flatMapToInt(known -> rowsSince.apply(known).stream()).map(rows -> rows + above);
+    lines.addAll(ending.lines(state, List.of(), end.unchanged() ? 2 : 1, since.findFirst()));
     return lines;
   }
 

@@ -33,6 +33,23 @@ public final class Table {
 
   /** @param width lines are cut to this many cells */
   public List<String> lines(Screen screen, int width) {
+    var widths = widths();
+    return rows.stream().map(row -> line(row, widths, screen, width)).toList();
+  }
+
+  /** Nothing is cut: a line that is too long for a terminal continues below. */
+  List<String> wrapped(Screen screen) {
+    var widths = widths();
+    var plain = Screen.plain(screen.unicode());
+    return rows.stream().flatMap(row -> {
+      var text = line(row, widths, plain, Integer.MAX_VALUE);
+      return Cells.width(text) <= screen.lineWidth()
+          ? Stream.of(line(row, widths, screen, Integer.MAX_VALUE))
+          : screen.wrapped(text).lines();
+    }).toList();
+  }
+
+  private int[] widths() {
     int columns = rows.stream().mapToInt(List::size).max().orElse(0);
     var widths = new int[columns];
     for (var row : rows) {
@@ -40,7 +57,7 @@ public final class Table {
         widths[i] = Math.max(widths[i], Cells.width(row.get(i).text()));
       }
     }
-    return rows.stream().map(row -> line(row, widths, screen, width)).toList();
+    return widths;
   }
 
   private static String line(List<Cell> row, int[] widths, Screen screen, int width) {

@@ -5,6 +5,7 @@ import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Renderer;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.event.Cause;
+import dev.upg.run.event.DownNow;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
 import dev.upg.show.view.Screen.Mark;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -46,6 +48,9 @@ public final class TextView implements EventListener {
     static final Keys NONE = new Keys(false, false, false, false);
   }
 
+  /** @param row where it begins in the transcript */
+  private record Prompted(Cause cause, int row, boolean isAnswered) {}
+
   private final PrintWriter out;
   private final Screen screen;
   private final ZoneId zone;
@@ -57,9 +62,15 @@ public final class TextView implements EventListener {
   private final Roles roles = new Roles();
   private final Summary summary;
   private final Transcript lines;
+  private Supplier<DownNow> down = () -> DownNow.NONE;
+  /** The cause that the last prompt was about, until something other than its answer may have covered it. */
+  private Optional<Prompted> prompted = Optional.empty();
+  /** On a terminal, the failures for which something is being restored. A prompt or the summary shows them, unless the playbook handles them. */
+  private final List<RunEvent.Restoring> unexplained = new ArrayList<>();
   private boolean away;
   private int stops;
   private boolean isUnchanged;
+  private boolean isPractice;
   /** The nodes on which a person left something out. */
   private final Set<String> skipped = new HashSet<>();
   private int verbosity;
@@ -89,6 +100,11 @@ public final class TextView implements EventListener {
     wall = Optional.of(clock);
   }
 
+  /** Lets the live lines name the servers that are down. */
+  public synchronized void watch(Supplier<DownNow> servers) {
+    down = servers;
+  }
+
   @Override
   public synchronized void on(RunEvent event) {
     roles.begin(event);
@@ -102,13 +118,15 @@ public final class TextView implements EventListener {
   /** Brings the live lines up to date; {@code now} is the run's clock. */
   public synchronized void tick(Instant now) {
     if (screen.live() && !lines.isAsking() && !away) {
-      lines.draw(panel.lines(live, keys, now));
+      lines.draw(panel.lines(live, down.get(), keys, now));
     }
     out.flush();
   }
 
   /** Puts a question at the end of what is shown; the live lines stay away until {@link #answered}. */
   public synchronized void ask(String prompt) {
+    // A second question may follow a shell, whose rows aren't counted.
+    prompted = prompted.filter(last -> !last.isAnswered).map(last -> new Prompted(last.cause, last.row, true));
     lines.ask(prompt);
     out.flush();
   }
@@ -147,7 +165,13 @@ public final class TextView implements EventListener {
 
   /** A line that isn't an event. */
   public synchronized void note(String text) {
-    lines.print(Cells.visible(text));
+    lines.prose(Style.PLAIN, Cells.visible(text));
+    out.flush();
+  }
+
+  /** The same, wrapped beside a label. */
+  public synchronized void note(String label, String text) {
+    new Wrap(Cells.width(label), screen.lineWidth()).beside(label, Cells.visible(text), true).forEach(lines::print);
     out.flush();
   }
 
@@ -162,13 +186,14 @@ public final class TextView implements EventListener {
 
   private void show(RunEvent event) {
     boolean isHidden = folding.hides(event, live, lines.lastLine()) && verbosity == 0;
+    explain(event);
     switch (event) {
       case RunEvent.WaitEnded e when isHidden -> waits.ended(e.id());
       case RunEvent e when isHidden -> {
       }
       case RunEvent.RunStarted e -> title(e);
       case RunEvent.RunResumed e -> resumed(e);
-      case RunEvent.Drifted e -> lines.print(screen.paint(Style.YELLOW, Cells.oneLine(e.text())));
+      case RunEvent.Drifted e -> lines.prose(Style.YELLOW, Cells.oneLine(e.text()));
       case RunEvent.LoopStarted e -> loop(e);
       case RunEvent.NodeStarted e -> {
         lines.blank();
@@ -214,14 +239,14 @@ public final class TextView implements EventListener {
         lines.line(e.at(), e.node(), Mark.DONE, Style.GREEN, "guard " + Cells.oneLine(e.condition()));
       case RunEvent.GuardBroken e -> broken(e);
       case RunEvent.Said e -> said(e);
+      case RunEvent.Restoring e when screen.live() && verbosity == 0 -> unexplained.add(e);
       case RunEvent.Restoring e -> restoring(e);
       // The summary ends with the failure that ends the run.
       case RunEvent.Failed e when e.node().isPresent() || verbosity > 0 -> {
         failure(e, 0, 1);
         lines.blank();
       }
-      case RunEvent.Asked e -> failure(new RunEvent.Failed(e.at(), e.node(), e.diagnostic()),
-          live.scopes().size() + 1, e.person() ? PROMPT_ROWS : 1);
+      case RunEvent.Asked e -> asked(e);
       case RunEvent.Decided e -> decided(e);
       // A person sees what was typed.
       case RunEvent.Answered e when e.beforehand() ->
@@ -234,7 +259,8 @@ public final class TextView implements EventListener {
       case RunEvent.RunEnded e -> {
         isUnchanged = e.unchanged();
         lines.blank();
-        summary.lines(e, begun.map(at -> Duration.between(at, wall.orElseThrow().get())), zone).forEach(lines::print);
+        summary.lines(e, begun.map(at -> Duration.between(at, wall.orElseThrow().get())), zone, this::rowsSince)
+            .forEach(lines::print);
       }
       // The rest is for the summary.
       default -> {
@@ -247,19 +273,55 @@ public final class TextView implements EventListener {
     return Words.textOr(verbosity == 0 || text.isEmpty() ? text : text + " [" + source + "]", source);
   }
 
+  /** Shows a failure that the run has outlived, and forgets one that is about to be shown whole. */
+  private void explain(RunEvent event) {
+    switch (event) {
+      case RunEvent.Asked e ->
+        unexplained.removeIf(held -> held.node().isEmpty() || e.node().isEmpty() || held.node().equals(e.node()));
+      case RunEvent.Failed e -> unexplained.removeIf(held -> e.node().isEmpty() || held.node().equals(e.node()));
+      case RunEvent.NodeStarted _,RunEvent.RunEnded _,RunEvent.StopAsked _ -> showUnexplained();
+      case RunEvent.NodeEnded e when e.succeeded() && !e.helper() -> showUnexplained();
+      default -> {
+      }
+    }
+  }
+
+  private void showUnexplained() {
+    unexplained.forEach(this::restoring);
+    unexplained.clear();
+  }
+
+  /** The state of the cluster comes first, then the cause. The prompt adds what can be typed. */
+  private void asked(RunEvent.Asked e) {
+    var state = e.status().map(status -> StatusBlock.beforePrompt(status, screen, zone)).orElse(List.of());
+    lines.blank();
+    state.forEach(lines::print);
+    lines.blank();
+    prompted = Optional.of(new Prompted(Cause.of(e.diagnostic()), lines.rows(), false)).filter(_ -> e.person());
+    failure(new RunEvent.Failed(e.at(), e.node(), e.diagnostic()), state.size() + 1, e.person() ? PROMPT_ROWS : 1);
+  }
+
+  private OptionalInt rowsSince(Cause cause) {
+    return prompted.filter(last -> screen.live() && last.cause.advice().toList().equals(cause.advice().toList()))
+        .map(last -> OptionalInt.of(lines.rows() - last.row)).orElse(OptionalInt.empty());
+  }
+
   private void failure(RunEvent.Failed e, int above, int below) {
     lines.blank();
     if (verbosity > 0) {
       lines.print(new Renderer(screen.colour()).render(e.cause(), e.word()));
     } else {
-      new CauseText(e.word(), Cause.of(e.cause()), screen).between(above, below).forEach(lines::print);
+      var cause = Cause.of(e.cause());
+      new CauseText(e.word(), isPractice ? cause.startingOver() : cause, screen).between(above, below)
+          .forEach(lines::print);
     }
   }
 
   private void title(RunEvent.RunStarted e) {
     begun = wall.map(Supplier::get);
+    isPractice = e.practice().isPresent();
     lines.print(screen.paint(Style.BOLD, Cells.oneLine(e.title())));
-    e.practice().ifPresent(text -> lines.print(screen.paint(Style.YELLOW, Cells.oneLine(text))));
+    e.practice().ifPresent(text -> lines.prose(Style.YELLOW, Cells.oneLine(text)));
     if (!limit.isEmpty()) {
       lines.print(screen.paint(Style.YELLOW, "Loops are limited to " + Cells.oneLine(Names.of(limit))
           + "; commands outside loops still run."));
@@ -297,14 +359,16 @@ public final class TextView implements EventListener {
 
   private void showStarted(RunEvent.CommandStarted e) {
     if (verbosity >= DETAILS) {
-      lines.line(e.at(), Optional.of(e.node()), Mark.of(e), Style.PLAIN, Words.command(e.text(), e.input(), screen));
+      lines.excerpt(e.at(), Optional.of(e.node()), Mark.of(e), Style.PLAIN, Words.command(e.text(), e.input(), screen),
+          "");
     }
   }
 
   private void showOutput(RunEvent.CommandOutput e) {
     if (verbosity >= DETAILS) {
-      lines.line(e.at(), Optional.of(e.node()), e.stream() == Stream.STDERR ? Mark.ATTENTION : Mark.OUTPUT, Style.DIM,
-          Cells.visible(e.line()));
+      lines.excerpt(e.at(), Optional.of(e.node()), e.stream() == Stream.STDERR ? Mark.ATTENTION : Mark.OUTPUT,
+          Style.DIM,
+          Cells.visible(e.line()), "");
     }
   }
 
@@ -323,7 +387,7 @@ public final class TextView implements EventListener {
     }
     var text = Words.command(command.get().text(), command.get().input(), screen);
     var code = e.code().map(c -> c == 0 ? "" : "exit " + c + ", ").orElse("no exit status, ");
-    lines.line(e.at(), Optional.of(e.node()), e.code().isEmpty() ? Mark.FAILED : Mark.of(command.get()),
+    lines.excerpt(e.at(), Optional.of(e.node()), e.code().isEmpty() ? Mark.FAILED : Mark.of(command.get()),
         e.code().isEmpty() ? Style.RED : Style.PLAIN, text, code + TimeText.of(e.took()));
   }
 
@@ -351,9 +415,11 @@ public final class TextView implements EventListener {
 
   private void stopping(RunEvent.StopAsked e) {
     stops++;
+    var stopped = down.get().stopped();
     attention(e, Optional.empty(),
         (stops == 1 ? "stopping (" : "stopping now (") + Cells.oneLine(e.by()) + "): "
             + (e.by().startsWith(RunEvent.StopAsked.LEASE_LOST) ? "leaving the cluster as it is" : "restoring settings")
+            + (stopped.isEmpty() ? "" : "; not starting " + Cells.oneLine(Names.of(stopped)))
             + (stops == 1 ? "; press Ctrl-C again to kill running commands" : ""));
   }
 
@@ -364,9 +430,9 @@ public final class TextView implements EventListener {
       e.node().ifPresent(skipped::add);
     }
     attention(e, e.node(), switch (e.decision()) {
-      case RETRY -> "retrying" + (e.reason().isEmpty() ? "" : reason) + ": " + statement;
+      case RETRY -> "retrying" + (e.reason().isEmpty() ? "" : reason) + (verbosity > 0 ? ": " + statement : "");
       case SKIP -> "skipped" + reason + ": " + statement;
-      case STOP -> "stopping: restoring settings";
+      case STOP -> "stopping";
     });
   }
 

@@ -10,6 +10,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints a run: the lines that stay on the screen, and below them the live lines, which are rewritten in place. */
 final class Transcript {
@@ -24,6 +25,7 @@ final class Transcript {
   private final Roles roles;
   private List<Line> drawn = List.of();
   private int nodeColumn;
+  private int rows;
   private boolean isAfterBlank = true;
   private boolean isAsking;
   private Instant lastLine = Instant.MAX;
@@ -47,17 +49,38 @@ final class Transcript {
     line(at, node, mark, style, text, "");
   }
 
-  /** Prints a line with its time. {@code end} is kept when the text before it is cut. */
+  /** Prints a line with its time. A text that is too long continues below. */
   void line(Instant at, Optional<String> node, Mark mark, Style style, String text, String end) {
+    var label = label(at, node, mark, style);
+    var tail = end.isEmpty() ? "" : "  " + end;
+    var wrapped = new Wrap(Wrap.width(label), screen.lineWidth() - Cells.width(tail)).beside(label, text, true);
+    wrapped.set(wrapped.size() - 1, wrapped.getLast() + screen.paint(Style.DIM, tail));
+    wrapped.forEach(this::print);
+  }
+
+  /** The same on one line, for a command that has run or its output. The log has all of it. {@code end} is kept. */
+  void excerpt(Instant at, Optional<String> node, Mark mark, Style style, String text, String end) {
+    var label = label(at, node, mark, style);
+    var tail = end.isEmpty() ? "" : "  " + end;
+    int room = screen.lineWidth() - Wrap.width(label) - Cells.width(tail);
+    print(label + screen.cutAfterWord(text, Math.max(room, 8)) + screen.paint(Style.DIM, tail));
+  }
+
+  private String label(Instant at, Optional<String> node, Mark mark, Style style) {
     lastLine = at;
     var name = node.map(n -> Cells.pad(Cells.visible(Roles.label(n, roles.of(n))), nodeColumn) + "  ").orElse("");
-    var lead = Words.CLOCK.format(at.atZone(zone)) + "  ";
-    var sign = screen.mark(mark) + " ";
-    var tail = end.isEmpty() ? "" : "  " + end;
-    int room = screen.lineWidth() - Cells.width(lead + sign + name + tail);
-    print(screen.paint(Style.DIM, lead) + screen.paint(style, sign)
-        + (mark == Mark.BEGINS ? screen.paint(style, name) : name) + screen.cutAfterWord(text, Math.max(room, 8))
-        + screen.paint(Style.DIM, tail));
+    return screen.paint(Style.DIM, Words.CLOCK.format(at.atZone(zone)) + "  ")
+        + screen.paint(style, screen.mark(mark) + " ") + (mark == Mark.BEGINS ? screen.paint(style, name) : name);
+  }
+
+  /** Prints a text without a time, in one style. */
+  void prose(Style style, String text) {
+    Stream.of(screen.wrapped(text).split("\n", -1)).forEach(row -> print(screen.paint(style, row)));
+  }
+
+  /** How many rows it has printed, with questions. */
+  int rows() {
+    return rows;
   }
 
   /** The time of the last such line; the far future if there is none. */
@@ -76,13 +99,16 @@ final class Transcript {
     erase();
     // Something happens while a question waits for its answer.
     out.print((isAsking ? "\n" : "") + text.stripTrailing() + "\n");
+    rows += Wrap.height(List.of(text.split("\n", -1)), screen.lineWidth());
     isAfterBlank = false;
   }
 
   void ask(String prompt) {
     erase();
     isAsking = true;
-    out.print(prompt.lines().map(Cells::visible).collect(Collectors.joining("\n")));
+    var text = screen.wrapped(prompt.lines().map(Cells::visible).collect(Collectors.joining("\n")));
+    out.print(text);
+    rows += Wrap.height(text.lines().toList(), screen.lineWidth());
   }
 
   void answered() {
@@ -112,7 +138,7 @@ final class Transcript {
     if (drawn.isEmpty()) {
       return "";
     }
-    int rows = Wrap.height(drawn.stream().map(Line::text).toList(), Math.max(1, screen.width().getAsInt()));
-    return "\r" + (rows > 1 ? "\u001b[" + (rows - 1) + "A" : "");
+    int height = Wrap.height(drawn.stream().map(Line::text).toList(), Math.max(1, screen.width().getAsInt()));
+    return "\r" + (height > 1 ? "\u001b[" + (height - 1) + "A" : "");
   }
 }

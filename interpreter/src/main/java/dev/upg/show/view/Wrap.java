@@ -11,6 +11,7 @@ record Wrap(int indent, int width) {
   /** Each with the blanks before it. */
   private static final Pattern WORD = Pattern.compile(" *+[^ ]++");
   private static final Pattern WORD_OR_CODE = Pattern.compile(" *+(?:`[^`]*+`|[^ ])++");
+  private static final Pattern COLOR = Pattern.compile("\u001b\\[[0-9;]*m");
 
   /**
    * Returns at least one row, without the indentation.
@@ -37,6 +38,15 @@ record Wrap(int indent, int width) {
     return rows;
   }
 
+  /** Whole lines: the first begins with the label, and the others are indented. */
+  List<String> beside(String label, String text, boolean keepsCode) {
+    var lines = new ArrayList<String>();
+    for (var row : rows(text, keepsCode)) {
+      lines.add((lines.isEmpty() ? label : lead(row)) + row);
+    }
+    return lines;
+  }
+
   static List<String> words(String text, boolean keepsCode) {
     return (keepsCode ? WORD_OR_CODE : WORD).matcher(text).results().map(MatchResult::group).toList();
   }
@@ -48,7 +58,11 @@ record Wrap(int indent, int width) {
 
   /** How many rows of a terminal these lines take, colors aside. */
   static int height(List<String> lines, int width) {
-    return lines.stream().map(line -> line.replaceAll("\u001b\\[[0-9;]*m", ""))
-        .mapToInt(line -> Math.max(1, Math.ceilDiv(Cells.width(line), width))).sum();
+    return lines.stream().mapToInt(line -> Math.max(1, Math.ceilDiv(width(line), width))).sum();
+  }
+
+  /** In cells, colors aside. */
+  static int width(String line) {
+    return Cells.width(COLOR.matcher(line).replaceAll(""));
   }
 }

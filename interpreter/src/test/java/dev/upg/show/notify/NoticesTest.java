@@ -187,7 +187,7 @@ final class NoticesTest {
     notices.on(new RunEvent.NodeEnded(AT, "replica-1", true, false, Duration.ofMinutes(2), false, false, false));
     notices.on(new RunEvent.NodeEnded(AT, "replica-2", false, false, Duration.ofMinutes(2), false, false, false));
     var failure = Diagnostic.error(Code.WAIT_TIMED_OUT, "A wait timed out on `replica-2`");
-    notices.on(new RunEvent.Asked(AT, Optional.of("replica-2"), failure, true));
+    notices.on(new RunEvent.Asked(AT, Optional.of("replica-2"), failure, true, Optional.empty()));
     notices.asked(AT, "Writes stop for two minutes.\nGo on?");
     notices.on(new RunEvent.Failed(AT, Optional.of("replica-2"), failure));
     notices.on(new RunEvent.RunEnded(AT, Outcome.FAILED, Duration.ofMinutes(4), Optional.empty(), List.of(), false,

@@ -132,7 +132,7 @@ final class Tales {
         List.of(), 0, ""),
         new RunEvent.NodeStarted(at(from), node, 1, 1),
         new RunEvent.VersionSeen(at(from), node, Optional.of("1.0"), Optional.empty()),
-        new RunEvent.ScopeEntered(at(from), Optional.empty(), "kv.quiet()", "", false),
+        new RunEvent.ScopeEntered(at(from), Optional.empty(), "kv.quiet()", "", false, false),
         new RunEvent.StepStarted(at(from + 1), here, "restart " + node, false),
         new RunEvent.CommandStarted(at(from + 1), 1, node, true, "./kv restart # " + node, Optional.empty(), false),
         new RunEvent.CommandOutput(at(from + 2), 1, node, Stream.STDOUT, node + " goes down"),
@@ -149,7 +149,7 @@ final class Tales {
         new RunEvent.StepEnded(at(from + 15), here, "restart " + node, succeeds, Duration.ofSeconds(14), false, false,
             false),
         new RunEvent.VersionSeen(at(from + 16), node, Optional.empty(), Optional.of("2.0")),
-        new RunEvent.ScopeLeft(at(from + 16), Optional.empty(), "kv.quiet()", true, "", false, false),
+        new RunEvent.ScopeLeft(at(from + 16), Optional.empty(), "kv.quiet()", true, "", false, false, false),
         new RunEvent.NodeEnded(at(from + 17), node, succeeds, false, Duration.ofSeconds(17), false, false, false));
   }
 

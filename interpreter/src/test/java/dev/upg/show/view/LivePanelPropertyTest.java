@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.run.event.DownNow;
 import dev.upg.run.event.RunEvent;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,8 @@ class LivePanelPropertyTest {
     var run = new LiveRun();
     for (var event : Recorded.stopped()) {
       run.on(event);
-      var lines = new LivePanel(screen).lines(run, new TextView.Keys(keys, false, keys, false), event.at());
+      var lines = new LivePanel(screen).lines(run, DownNow.NONE, new TextView.Keys(keys, false, keys, false),
+          event.at());
       assertTrue(lines.size() <= Math.max(1, height / 2), lines.toString());
       lines.forEach(line -> assertTrue(Cells.width(line.text()) < Math.max(2, width), line.text()));
     }

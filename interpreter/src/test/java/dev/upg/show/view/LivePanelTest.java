@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Golden;
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.run.event.DownNow;
 import dev.upg.run.event.RunEvent;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ class LivePanelTest {
   private static final Optional<String> NOBODY = Optional.empty();
 
   private final LiveRun run = new LiveRun();
+  private DownNow down = DownNow.NONE;
   private Instant now = Recorded.at(0);
 
   @Test
@@ -78,11 +80,23 @@ class LivePanelTest {
   }
 
   @Test
+  void aServerThatIsDownIsNamedWithWhatStoppingWouldDo() throws IOException {
+    begin(3);
+    on(new RunEvent.NodeStarted(now, name(1), 1, 3));
+    down = new DownNow(List.of(name(1)), List.of());
+    var frames = frame("down", screen(100, 30, true), new TextView.Keys(true, false, false, false))
+        + frame("stopping", screen(100, 30, true), new TextView.Keys(true, false, false, true));
+    down = new DownNow(List.of(), List.of(name(1)));
+    frames += frame("started", screen(100, 30, true), new TextView.Keys(true, false, false, false));
+    Golden.compare(EXPECTED.resolve("panel-down.txt"), frames);
+  }
+
+  @Test
   void keysAndWhatTheyDid() throws IOException {
     begin(3);
-    on(new RunEvent.ScopeEntered(now, NOBODY, "meta_level(\"steady\")", "", false));
+    on(new RunEvent.ScopeEntered(now, NOBODY, "meta_level(\"steady\")", "", false, false));
     on(new RunEvent.NodeStarted(now, name(1), 1, 3));
-    on(new RunEvent.ScopeEntered(now, Optional.of(name(1)), "restart_window()", "", false));
+    on(new RunEvent.ScopeEntered(now, Optional.of(name(1)), "restart_window()", "", false, false));
     later(30);
     var frames = frame("keys", screen(80, 24, true), new TextView.Keys(true, false, false, false))
         + frame("details, pausing", screen(80, 24, true), new TextView.Keys(true, true, true, false))
@@ -203,7 +217,7 @@ class LivePanelTest {
   }
 
   private String frame(String title, Screen screen, TextView.Keys keys) {
-    var lines = new ArrayList<>(new LivePanel(screen).lines(run, keys, now));
+    var lines = new ArrayList<>(new LivePanel(screen).lines(run, down, keys, now));
     lines.forEach(line -> assertTrue(Cells.width(line.text()) < screen.width().getAsInt(), line.text()));
     assertTrue(lines.size() <= Math.max(1, screen.height().getAsInt() / 2), lines.toString());
     return "# " + title + "\n" + lines.stream().map(line -> line.text().stripTrailing() + "\n").collect(Collectors

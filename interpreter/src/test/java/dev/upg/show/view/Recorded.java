@@ -31,7 +31,7 @@ public final class Recorded {
     var run = new Recorded();
     run.add(new RunEvent.RunStarted(at(0), "Pegasus: high-availability rolling upgrade", "ha.upg",
         Optional.of("practice Pegasus 2.4.0: 3 replica servers; 20 times faster than real")));
-    run.add(new RunEvent.ScopeEntered(at(0), NOBODY, "cluster.meta_level(\"steady\")", "", false));
+    run.add(new RunEvent.ScopeEntered(at(0), NOBODY, "cluster.meta_level(\"steady\")", "", false, false));
     run.add(new RunEvent.LoopStarted(at(1), LOOP, List.of("replica-1", "replica-10"), List.of("replica-2"), false,
         List.of(), List.of(), 0, ""));
     run.node("replica-1", 1, 1);
@@ -43,7 +43,7 @@ public final class Recorded {
         Optional.empty(), false));
     run.add(new RunEvent.CommandOutput(at(92), 20, "replica-10", Stream.STDERR, "\u001b[31mno such file\u0007"));
     run.add(new RunEvent.CommandEnded(at(93), 20, "replica-10", Optional.of(1), Duration.ofMillis(2140)));
-    run.add(new RunEvent.Asked(at(92), Optional.of("replica-10"), failure(), true));
+    run.add(new RunEvent.Asked(at(92), Optional.of("replica-10"), failure(), true, Optional.empty()));
     run.add(new RunEvent.Decided(at(92), Optional.of("replica-10"), "remote node \"./run.sh start\\nreplica\"",
         RunEvent.Decision.RETRY, ""));
     run.add(new RunEvent.Decided(at(93), Optional.of("replica-10"), "remote node \"sync\"", RunEvent.Decision.SKIP,
@@ -54,7 +54,7 @@ public final class Recorded {
     run.add(new RunEvent.GuardBroken(at(93), 50, NOBODY, "cluster.healthy()", "too few replicas",
         Map.of("cluster.healthy()", "false"), false));
     run.add(new RunEvent.GuardLeft(at(93), 51, NOBODY, "cluster.lag() < 5"));
-    run.add(new RunEvent.ScopeLeft(at(94), NOBODY, "cluster.meta_level(\"steady\")", false, "", false, false));
+    run.add(new RunEvent.ScopeLeft(at(94), NOBODY, "cluster.meta_level(\"steady\")", false, "", false, false, false));
     run.add(new RunEvent.Measured(at(95), "without-primary", "partitions without a primary", Duration.ZERO, Map.of()));
     var parts = new LinkedHashMap<String, Duration>();
     parts.put("1.3", Duration.ofMillis(700));
@@ -72,16 +72,16 @@ public final class Recorded {
   /** The first server is done, the second one may be down, and a setting is left. */
   private static ClusterStatus status() {
     var settings = List.of("cluster.meta_level(\"steady\") (before was lively): A command failed on meta-1");
-    return new ClusterStatus(List.of(
+    var status = new ClusterStatus(List.of(
         new ClusterStatus.Node("replica-1", State.DONE, Optional.of("2.5.0"), false, false),
         new ClusterStatus.Node("replica-10", State.MAY_BE_DOWN, Optional.of("2.4.0"), true, false),
         new ClusterStatus.Node("replica-2", State.NOT_TOUCHED, Optional.of("2.5.0"), false, false)),
         settings,
         Optional.of(new ClusterStatus.Health(at(94), Optional.of(false),
             "replica.all(other -> cluster.alive(other)): false for replica-10")),
-        ClusterStatus.Command.toContinue("upg resume", ClusterStatus.Command.FIX_FIRST, Optional.empty(), "upg abort",
-            List.of()),
-        settings);
+        List.of(), settings);
+    return status.with(ClusterStatus.Command.toContinue("upg resume", ClusterStatus.Command.FIX_FIRST, Optional.empty(),
+        "upg abort", List.of(), status));
   }
 
   /** One server at 升级 done, then somebody presses Ctrl-C. */
@@ -110,7 +110,7 @@ public final class Recorded {
     var here = Optional.of(node);
     add(new RunEvent.NodeStarted(at(from), node, index, 2));
     add(new RunEvent.VersionSeen(at(from), node, Optional.of("2.4.0"), Optional.empty()));
-    add(new RunEvent.ScopeEntered(at(from + 1), here, "cluster.add_secondary_limit(0)", "", false));
+    add(new RunEvent.ScopeEntered(at(from + 1), here, "cluster.add_secondary_limit(0)", "", false, false));
     var primaries = "cluster.primaries(node) == 0";
     add(new RunEvent.WaitStarted(at(from + 1), 1, here, primaries, Duration.ofMinutes(5), "", false));
     for (int i = 0; i < 40; i++) {
@@ -142,7 +142,7 @@ public final class Recorded {
     add(new RunEvent.WaitEnded(at(from + 61), 2, here, "a == b", true,
         new java.util.TreeMap<>(Map.of("a", "1", "b", "1")), 2, seconds(1), "", Optional.empty()));
     add(new RunEvent.VersionSeen(at(from + 61), node, Optional.empty(), Optional.of("2.5.0")));
-    add(new RunEvent.ScopeLeft(at(from + 62), here, "cluster.add_secondary_limit(0)", true, "", false, false));
+    add(new RunEvent.ScopeLeft(at(from + 62), here, "cluster.add_secondary_limit(0)", true, "", false, false, false));
   }
 
   private void add(RunEvent event) {

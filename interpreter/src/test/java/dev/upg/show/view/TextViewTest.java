@@ -211,7 +211,7 @@ class TextViewTest {
         new RunEvent.VersionSeen(Recorded.at(1), hostile, Optional.of(hostile), Optional.of("2")),
         new RunEvent.LoopStarted(Recorded.at(1), hostile, List.of(hostile), List.of(hostile), false, List.of(),
             List.of(), 0, ""),
-        new RunEvent.ScopeEntered(Recorded.at(1), Optional.empty(), hostile, "", false),
+        new RunEvent.ScopeEntered(Recorded.at(1), Optional.empty(), hostile, "", false, false),
         new RunEvent.StopAsked(Recorded.at(1), hostile),
         new RunEvent.RunEnded(Recorded.at(1), RunEvent.Outcome.STOPPED, Duration.ZERO, Optional.empty(), List.of(),
             false, Optional.empty())),
