@@ -1,7 +1,7 @@
-# Keeps the part of a run's journal that couldn't be sent to its store. Every action is safe to repeat.
+# Keeps the parts of a run's journal that are in no store. Every action is safe to repeat.
 #
-# Arguments: ACTION RUN [FENCE LENGTH]
-#   save     saves one line of LENGTH characters from stdin. Each fencing number has its own file
+# Arguments: ACTION RUN [PART LENGTH]
+#   save     saves one line of LENGTH characters from stdin. PART, a fencing number or an offset, names its file
 #   load     prints all saved lines of the run
 #   remove   removes them
 upg_dir=${HOME:?}/.upg/unsent/${2:?}

@@ -95,7 +95,7 @@ final class HalfDoneRunsTest {
     Files.createFile(folder.resolve("go"));
     assertEquals(Exit.FINE, taken.code(), taken.toString());
     assertFalse(taken.err().contains("notice the takeover"), taken.err());
-    assertTrue(taken.err().contains("which left behind: may be down: web-1; still set: quiet()"),
+    assertTrue(taken.err().contains("which left behind: may be down: web-1; still set: web-1: quiet()"),
         taken.err());
     assertEquals(1, taken.err().split("Taking over from run", -1).length - 1, taken.err());
   }

@@ -92,13 +92,25 @@ final class RollbackChainTest extends WithUpgradedStore {
   }
 
   @Test
-  void aResumedStepNamesTheRestOfTheWay() throws IOException {
-    var first = upgrade("2.0");
+  void aResumedStepTakesTheRestOfTheWay() throws IOException {
+    upgrade("2.0");
     upgrade("3.0");
     store.touch("kv-2/broken-2.0");
     assertEnds(session.run("rollback", "--yes", "--to", "1.0"), 3, "kv-3: not rolled back");
     store.remove("kv-2/broken-2.0");
-    assertEnds(session.run("resume", "--rerun"), 0, "Not on 1.0 yet: kv-1, kv-2, kv-3", "`upg rollback " + first + "`");
+    assertFalse(upg(0, session, "resume --rerun").seen().contains("Not on"));
+    assertEquals(OLD, store.state());
+  }
+
+  @Test
+  void theRestOfTheWayKeepsItsLimit() throws IOException {
+    upgrade("2.0");
+    upgrade("3.0");
+    store.touch("kv-2/broken-2.0");
+    upg(3, session, "rollback --yes --to 1.0 --limit kv-1,kv-2");
+    store.remove("kv-2/broken-2.0");
+    upg(0, session, "resume --rerun");
+    assertEquals("1.0 1.0 3.0 on", store.state());
   }
 
   @Test

@@ -60,6 +60,17 @@ final class RollbackCommandTest extends WithUpgradedStore {
   }
 
   @Test
+  void theLastLineHasTheOptionThatTheRefusalAsksFor() throws IOException {
+    Files.writeString(root.resolve("parameters.yml"), "note: a\n");
+    var run = failAt("kv-2", " --set-file parameters.yml --accept no-room=checked");
+    Files.writeString(root.resolve("parameters.yml"), "note: b\n");
+    var again = "rollback " + run + " --yes --accept-changes";
+    assertEnds(session.run("rollback", "--yes"), 2, "\n  upg " + again + "\n");
+    var screen = upg(0, session, again).seen();
+    assertFalse(screen.contains("was not used") || screen.contains("Loops are limited"), screen);
+  }
+
+  @Test
   void aRollbackThatItsChecksRefuseLeavesTheRunAsItWas() throws IOException {
     var run = failAt("kv-2", "");
     Files.writeString(root.resolve("balancer"), "off\n");

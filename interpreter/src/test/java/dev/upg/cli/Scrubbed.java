@@ -12,7 +12,7 @@ final class Scrubbed {
     return printed.replaceAll("20[0-9]{6}-[0-9]{6}-[0-9a-f]{4}", "RUN").replace(folder.toAbsolutePath().toString(),
         "FOLDER").replaceAll("[^ \"]+@[^ ,]+, process \\d+", "USER@HOST, process 1")
         .replaceAll("Ask \\S+ whether", "Ask USER whether").replaceAll("or ask \\S+\\.", "or ask USER.")
-        .replaceAll("on " + ThisProcess.machine() + " ", "on HOST ")
+        .replaceAll("on " + ThisProcess.machine() + "(?=[ :])", "on HOST")
         .replaceAll("20\\d\\d-\\d\\d-\\d\\d[ T][0-9:.]+Z?", "TIME")
         .replaceAll("last update \\d+s ago", "last update 1s ago")
         .replaceAll("\\d\\d:\\d\\d:\\d\\d([ )])", "TIME$1").replaceAll("([ ,] )\\d+(\\.\\d+)?s(?=$|\n|  )", "$11s")

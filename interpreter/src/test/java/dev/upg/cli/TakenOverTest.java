@@ -58,7 +58,7 @@ final class TakenOverTest extends CommandsInFolder {
     var hint = run.out().lines().findFirst().orElseThrow();
     assertTrue(hint.startsWith("{\"version\":1,\"event\":\"hint\",\"at\":\""), hint);
     assertTrue(hint.contains("\"text\":\"Taking over from run " + first.name() + ", which left behind: may be down: "
-        + "web-1; still set: quiet() (on web-1)\\nIts temporary settings will not be restored"), hint);
+        + "web-1; still set: web-1: quiet()\\nIts temporary settings will not be restored"), hint);
     assertTrue(run.out().lines().skip(1).allMatch(line -> line.startsWith("{\"event\":\"")), run.out());
   }
 

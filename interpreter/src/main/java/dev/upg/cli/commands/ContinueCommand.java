@@ -13,7 +13,10 @@ import dev.upg.cli.running.CommandLineRun;
 import dev.upg.cli.running.InputCache;
 import dev.upg.cli.running.LockSearch;
 import dev.upg.cli.running.Rollback;
+import dev.upg.cli.running.RollbackRequest;
+import dev.upg.cli.running.RollbackRoute;
 import dev.upg.cli.running.ServerSearch;
+import dev.upg.cli.running.Takeover;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.run.history.RunRecord;
@@ -22,6 +25,8 @@ import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.run.session.RollbackAdvice;
+import dev.upg.run.session.RollbackGoal;
+import dev.upg.run.session.VersionHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToIntBiFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -53,7 +59,7 @@ abstract class ContinueCommand extends Subcommand {
 
   @Option(names = {"-i",
       "--inventory"}, paramLabel = "FILE", description = "For a run in a store: where its inventory is on this machine; may be repeated. "
-          + "Without a store: show the run of another directory that holds these nodes.")
+          + "Without a store: find the run of another directory that holds these nodes.")
   private List<Path> inventories = List.of();
 
   @Mixin
@@ -92,23 +98,39 @@ abstract class ContinueCommand extends Subcommand {
       return new Detachment(environment).start(spec);
     }
     var given = nodes.settings(settings);
-    return stores.use(environment, store -> execute(store, given, givenUp));
+    return stores.use(environment, store -> {
+      if (inventories.isEmpty() || store.isShared()) {
+        return execute(store, name(store, run), given, givenUp);
+      }
+      return elsewhere(store, typed(given), run, name -> execute(store, Optional.of(name), given, givenUp));
+    });
+  }
+
+  /** The name to look for. */
+  Optional<String> name(RunStore store, Optional<String> typed) throws IOException, InterruptedException {
+    return typed;
+  }
+
+  /** With {@code -i} and no store, the run is one of another directory. */
+  int elsewhere(RunStore store, RunOptions typed, Optional<String> name, Takeover.Work<EarlierRuns.Unavailable> work)
+      throws IOException, EarlierRuns.Unavailable {
+    return new LockSearch(environment, typed, store).report();
+  }
+
+  final List<String> takeOver() {
+    return policy.policy(environment).takeOver();
   }
 
   /** The run to work on. */
   abstract Continuation find(EarlierRuns runs, Optional<String> name, boolean acceptsChanges)
       throws IOException, EarlierRuns.Unavailable;
 
-  private int execute(RunStore store, Map<String, String> given, Map<String, String> givenUp)
+  private int execute(RunStore store, Optional<String> name, Map<String, String> given, Map<String, String> givenUp)
       throws IOException, EarlierRuns.Unavailable {
-    if (!inventories.isEmpty() && !store.isShared()) {
-      return new LockSearch(environment, inventories, nodes.access(sshConfig)).report(store,
-          policy.policy(environment).colour());
-    }
     var runs = new EarlierRuns(store, found -> environment.activity().show("Reading run " + found.name()));
     Continuation continuation;
     try {
-      continuation = find(runs, run, acceptChanges).deciding(edited(), givenUp);
+      continuation = find(runs, name, acceptChanges).deciding(edited(), givenUp);
     } catch (EarlierRuns.Unavailable refusal) {
       if (refusal.unfinished().isPresent()) {
         restoreHarmful(store, Continuation.of(refusal.unfinished().get(), true, false, false), given);
@@ -156,7 +178,48 @@ abstract class ContinueCommand extends Subcommand {
         && policy.policy(environment).format() != Format.json) {
       offerRollback(store, continuation.folder().name());
     }
-    return status;
+    return status == Exit.FINE && !continuation.aborting() ? finishRoute(store, continuation, given) : status;
+  }
+
+  /** A resumed rollback may be one of several that {@code --to} takes. The operator has agreed to all of them. */
+  private int finishRoute(RunStore store, Continuation resumed, Map<String, String> given)
+      throws IOException, EarlierRuns.Unavailable {
+    var goal = RollbackGoal.of(resumed.record());
+    if (goal.isEmpty()) {
+      return Exit.FINE;
+    }
+    var settings = new LinkedHashMap<>(goal.get().settings());
+    settings.putAll(given);
+    var undone = Continuation.of(new EarlierRuns(store).find(resumed.record().rollsBack()).folder(), true,
+        acceptChanges, false).deciding(edited(), resumed.allGivenUp());
+    return returnTo(store, undone, new RollbackGoal(goal.get().version(), goal.get().limit(), settings),
+        new AtomicBoolean(true));
+  }
+
+  /** Rolls back each run on the way to a version. {@code anchor} selects the cluster. */
+  final int returnTo(RunStore store, Continuation anchor, RollbackGoal goal, AtomicBoolean isConfirmed)
+      throws IOException, EarlierRuns.Unavailable {
+    // The limit needs an inventory, so each run checks the route again. With no step, the anchor reports why.
+    var steps = RollbackRoute.of(goal.version(), anchor.record(), store.ofCluster(anchor.folder()), node -> true)
+        .steps();
+    var names = steps.isEmpty() && !isConfirmed.get()
+        ? List.of(anchor.folder().name())
+        : steps.stream().map(VersionHistory.Step::name).toList();
+    for (var name : names) {
+      var next = new EarlierRuns(store).toRollBack(Optional.of(name), anchor.acceptChanges()).deciding(edited(),
+          anchor.allGivenUp());
+      int status = undo(store, next, goal.settings(), goal.limit(), Optional.of(goal.version()), isConfirmed);
+      if (status != Exit.FINE) {
+        return status;
+      }
+    }
+    return Exit.FINE;
+  }
+
+  final int undo(RunStore store, Continuation run, Map<String, String> given, List<String> limit,
+      Optional<String> goal, AtomicBoolean isConfirmed) throws IOException {
+    return rollBack(store, run, facts(run), given, (rollback, settings) -> rollback.execute(run,
+        new RollbackRequest(settings, limit, goal, rollback.options().policy(), isConfirmed)));
   }
 
   private void offerRollback(RunStore store, String aborted) {
@@ -192,7 +255,7 @@ abstract class ContinueCommand extends Subcommand {
   }
 
   /** Prepares the run that is rolled back, with its secrets. The other parameters are the rollback's. */
-  final int rollBack(RunStore anyCluster, Continuation original, Map<String, String> facts, Map<String, String> given,
+  private int rollBack(RunStore anyCluster, Continuation original, Map<String, String> facts, Map<String, String> given,
       ToIntBiFunction<Rollback, Map<String, String>> work) throws IOException {
     var store = anyCluster.ofCluster(original.folder());
     var secrets = new LinkedHashMap<>(given);
@@ -207,13 +270,18 @@ abstract class ContinueCommand extends Subcommand {
         .orElse(Exit.REFUSED));
   }
 
-  final Map<String, String> facts(Continuation continuation) {
+  private Map<String, String> facts(Continuation continuation) {
     return new AcceptedOptions(continuation.record()).facts(environment.directory());
   }
 
-  private RunOptions options(RunStore store, Map<String, String> facts, Map<String, String> given) {
-    var like = new RunOptions(Path.of(""), inventories, groups.groups(), given, settingsFile, List.of(), Map.of(),
+  /** The command line, without a playbook. */
+  private RunOptions typed(Map<String, String> given) {
+    return new RunOptions(Path.of(""), inventories, groups.groups(), given, settingsFile, List.of(), Map.of(),
         Optional.empty(), nodes.access(sshConfig), window(), policy.policy(environment));
+  }
+
+  private RunOptions options(RunStore store, Map<String, String> facts, Map<String, String> given) {
+    var like = typed(given);
     return StoredOptions.options(store.isShared() ? StoredOptions.localFacts(facts, like, environment) : facts,
         like.window(), like);
   }

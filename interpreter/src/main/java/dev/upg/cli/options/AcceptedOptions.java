@@ -46,6 +46,7 @@ public record AcceptedOptions(RunRecord run) {
   public Map<String, String> facts(Path directory) {
     var facts = new LinkedHashMap<>(run.opened().facts());
     replace(facts, RunInputs.SET, latest().facts());
+    replace(facts, FileParameters.PREFIX, latest().facts());
     // Up to 0.3.0, a resume recorded its `--accept` only with the findings that it matched.
     if (run.processes().size() > 1 && run.processes().getLast().facts().isEmpty()) {
       run.accepted()

@@ -9,6 +9,7 @@ import dev.upg.run.history.RunInputs;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry.Opened;
 import dev.upg.run.journal.RunStore;
+import dev.upg.run.session.LockAdvice;
 import dev.upg.run.session.RunRequest;
 import java.io.File;
 import java.nio.file.Files;
@@ -40,9 +41,7 @@ public final class StoredOptions {
     var facts = new LinkedHashMap<String, String>();
     facts.put("title", bound.program().title());
     facts.put("playbook", options.playbook().toString());
-    for (int i = 0; i < options.inventories().size(); i++) {
-      facts.put("inventory " + i, options.inventories().get(i).toString());
-    }
+    addInventories(options, facts);
     options.groups().forEach((name, groups) -> facts.put(GROUP + name, String.join(",", groups)));
     options.settings().forEach((name, text) -> {
       if (bound.parameters().getOrDefault(name, Value.NONE).parts().anyMatch(Value.Secret.class::isInstance)) {
@@ -51,15 +50,11 @@ public final class StoredOptions {
         facts.put(RunInputs.SET + name, text);
       }
     });
-    options.settingsFile().ifPresent(file -> facts.put("set-file", file.toString()));
-    for (int i = 0; i < options.access().vaultIds().size(); i++) {
-      facts.put("vault-id " + i, options.access().vaultIds().get(i));
-    }
+    addSecretSources(options, facts);
     if (options.access().readsAnsibleConfig() && options.practice().isEmpty()) {
       facts.put(ANSIBLE_CONFIG, target.inventory().flatMap(Inventory::configured).orElse("none"));
     }
-    options.access().sshConfig().ifPresent(file -> facts.put("ssh-config", file.toString()));
-    options.access().transport().ifPresent(transport -> facts.put("transport", transport.name()));
+    addConnection(options, facts);
     if (!options.limit().isEmpty()) {
       facts.put("limit", String.join(",", options.limit()));
     }
@@ -69,10 +64,45 @@ public final class StoredOptions {
     return facts;
   }
 
+  private static void addInventories(RunOptions options, Map<String, String> facts) {
+    for (int i = 0; i < options.inventories().size(); i++) {
+      facts.put("inventory " + i, options.inventories().get(i).toString());
+    }
+  }
+
+  private static void addSecretSources(RunOptions options, Map<String, String> facts) {
+    options.settingsFile().ifPresent(file -> facts.put("set-file", file.toString()));
+    for (int i = 0; i < options.access().vaultIds().size(); i++) {
+      facts.put("vault-id " + i, options.access().vaultIds().get(i));
+    }
+  }
+
+  private static void addConnection(RunOptions options, Map<String, String> facts) {
+    options.access().sshConfig().ifPresent(file -> facts.put("ssh-config", file.toString()));
+    options.access().transport().ifPresent(transport -> facts.put("transport", transport.name()));
+  }
+
+  /** The options that lead to the nodes, as they are typed, with a leading space. */
+  public static String access(RunOptions options) {
+    return LockAdvice.access(copiedFacts(Map.of(), options));
+  }
+
+  /** The facts of a run that was read from the nodes. It must not choose files on this machine, so the operator's options replace its own. */
+  public static Map<String, String> copiedFacts(Map<String, String> copied, RunOptions given) {
+    var facts = FileParameters.withoutFile(copied);
+    facts.keySet().removeIf(
+        name -> name.matches("(?s)(inventory |vault-id |set-file|ssh-config|transport|" + PLAYBOOK_PATH + ").*"));
+    addInventories(given, facts);
+    addSecretSources(given, facts);
+    addConnection(given, facts);
+    return facts;
+  }
+
   /** The facts for this store. A run in a shared one may be resumed from another checkout, so inputs in the current directory get relative paths. */
   public static Map<String, String> facts(RunOptions options, Bound bound, RunTarget target, RunStore store,
       Environment environment) {
     var facts = facts(options, bound, target);
+    facts.putAll(FileParameters.facts(options, bound, target));
     if (!store.isShared()) {
       return facts;
     }
@@ -90,7 +120,11 @@ public final class StoredOptions {
 
   /** The facts of a run in a store, for this machine. The playbook's path matters even without the file: {@code group_vars} may be next to it. */
   public static Map<String, String> localFacts(Map<String, String> stored, RunOptions given, Environment environment) {
-    var facts = new LinkedHashMap<>(stored);
+    boolean lacksFile = given.settingsFile().isEmpty() && stored.containsKey("set-file")
+        && !Files.exists(environment.resolve(Path.of(stored.get("set-file"))));
+    var facts = lacksFile && FileParameters.areComplete(stored)
+        ? FileParameters.withoutFile(stored)
+        : new LinkedHashMap<>(stored);
     facts.keySet().removeIf(name -> name.startsWith("vault-id ") && !given.access().vaultIds().isEmpty());
     facts.compute("playbook", (name,
         path) -> Files.exists(environment.resolve(Path.of(path))) ? path : stored.getOrDefault(PLAYBOOK_PATH, path));

@@ -29,6 +29,7 @@ import dev.upg.run.session.PinnedLibrary;
 import dev.upg.run.session.PlanFile;
 import dev.upg.run.session.RolledBack;
 import dev.upg.run.session.RunRequest;
+import dev.upg.run.session.RunResult;
 import dev.upg.run.session.RunSession;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,6 +52,7 @@ public final class CommandLineRun {
   private final AtomicReference<NextRollback> rollback = new AtomicReference<>(NextRollback.NONE);
   /** Once the run has begun. */
   private Optional<RunFiles> folder = Optional.empty();
+  private boolean needsAcceptance;
 
   /** @param begun is told when the run begins: it has its folder, and the cluster */
   private CommandLineRun(Environment environment, RunOptions options, Parts parts, Clock clock,
@@ -92,6 +94,11 @@ public final class CommandLineRun {
   /** Whether it got as far as its first statement. */
   boolean hasBegun() {
     return folder.isPresent();
+  }
+
+  /** Whether it was refused for want of {@code --accept-changes}. */
+  boolean needsAcceptance() {
+    return needsAcceptance;
   }
 
   public Preparation preparation() {
@@ -192,6 +199,7 @@ public final class CommandLineRun {
         && bound.program().isReadOnly();
     var keeper = isReadOnly ? new FolderStore(environment.directory()) : store;
     var facts = facts(bound, target, keeper, rollout);
+    undone.ifPresent(any -> display.limitIsImplied());
     if (isReadOnly) {
       facts.put(RunRequest.READ_ONLY, "yes");
     }
@@ -215,6 +223,7 @@ public final class CommandLineRun {
           }
         }, rollback));
     var result = session.execute();
+    needsAcceptance = result == RunResult.UNACCEPTED;
     if (isOnlyHarmful()) {
       // Either way, the command's own work has not started.
       return signals.isStopRequested() ? Exit.STOPPED : Exit.REFUSED;
@@ -223,7 +232,7 @@ public final class CommandLineRun {
       case SUCCEEDED, ABORTED -> Exit.FINE;
       case FAILED -> target.practice().isPresent() ? Exit.PROBLEMS : Exit.STOPPED;
       case STOPPED, PARTLY_RESTORED -> Exit.STOPPED;
-      case REFUSED -> Exit.REFUSED;
+      case REFUSED, UNACCEPTED -> Exit.REFUSED;
       case HELD -> Exit.HELD;
     };
   }

@@ -23,6 +23,7 @@ import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.library.Library;
 import dev.upg.language.value.Value;
 import dev.upg.practice.FastConnector;
@@ -99,7 +100,9 @@ public record Preparation(Environment environment, RunOptions options, Parts par
     var diagnostics = new Diagnostics();
     var bound = Binder.bind(program, target.inventory(), options.groups(), settings, options.limit(),
         Integer.MAX_VALUE, diagnostics);
-    display.tell(diagnostics.sorted());
+    // The run that is undone has just warned of the same groups.
+    display.tell(diagnostics.sorted().stream()
+        .filter(problem -> problem.code() != Code.MISSING_GROUP || problem.severity() == Severity.ERROR).toList());
     if (bound.isEmpty() || !check.test(rollback)) {
       return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package dev.upg.cli.running;
 
+import dev.upg.cli.files.ReadyMade;
 import dev.upg.cli.options.RunOptions;
 import dev.upg.cli.options.RunTarget;
 import dev.upg.cli.options.StoredOptions;
@@ -20,8 +21,10 @@ import dev.upg.run.history.WayBack;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.Continuation;
+import dev.upg.run.session.CopiedRun;
 import dev.upg.run.session.LaterRuns;
 import dev.upg.run.session.RollbackAdvice;
+import dev.upg.run.session.RollbackGoal;
 import dev.upg.run.session.RolledBack;
 import dev.upg.run.session.VersionHistory.Step;
 import java.io.IOException;
@@ -85,6 +88,11 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
         // A setting that it can't restore now may need the server that is down. The rollback tries again at its end.
         var restore = original.then(options().with(request.policy()), Optional.of(run.restoring()));
         int status = restore.run(bound, target, signals, store, Optional.empty(), Optional.empty());
+        if (restore.needsAcceptance()) {
+          run.record().rollbackPlaybook()
+              .flatMap(playbook -> ReadyMade.compile(Path.of(playbook), environment(), new Diagnostics()))
+              .ifPresent(rollback -> display().progress(unaccepted(request.command(run, rollback, options()))));
+        }
         if (!restore.hasBegun()) {
           return status;
         }
@@ -101,13 +109,11 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
   /** Finds the nodes to return, and returns those that are this run's turn. */
   private int select(Continuation run, RollbackRequest request) throws IOException, InterruptedException {
     var diagnostics = new Diagnostics();
-    var limit = Binder.limit(request.limit(), target.inventory(), bound.groups(), false, diagnostics);
+    var isSelected = selected(run, request.limit(), diagnostics);
     if (diagnostics.hasErrors()) {
       display().tell(diagnostics.sorted());
       return Exit.REFUSED;
     }
-    Predicate<String> isSelected = node -> isPresent(node, run)
-        && limit.map(names -> names.contains(node)).orElse(true);
     if (request.goal().isPresent()) {
       var route = RollbackRoute.of(request.goal().get(), run.record(), store, isSelected);
       var refusal = route.refusal(request);
@@ -123,6 +129,11 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
       return environment().refuse(refusal.get());
     }
     return batches(run, List.of(new Step(run.record(), left(run).stream().filter(isSelected).toList())), request);
+  }
+
+  private Predicate<String> selected(Continuation run, List<String> limit, Diagnostics diagnostics) {
+    var names = Binder.limit(limit, target.inventory(), bound.groups(), false, diagnostics);
+    return node -> isPresent(node, run) && names.map(some -> some.contains(node)).orElse(true);
   }
 
   /** @param steps all that the command has yet to take. The first is this run's */
@@ -221,8 +232,8 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
     }
     var again = options.practice().isPresent()
         ? ClusterStatus.Command.AGAIN.text()
-        : request.command(run, own.get().program());
-    var notStarted = "The rollback was not started. Fix the cause, then: " + again;
+        : request.command(run, own.get().program(), options());
+    var notStarted = "The rollback was not started. Fix the cause, then:\n  " + again;
     // A program that reads events gets no plan, and resumes a rollback whose preflight has failed.
     boolean isForPeople = options.policy().format() == RunOptions.Format.text;
     if (isForPeople && options.policy().verbosity() > 0) {
@@ -237,7 +248,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
     } else {
       preparation.display().progress(isFirst ? outline.text(own.get()) : "\n");
     }
-    if (!request.isConfirmed().get() && !isConfirmed(outline.question(), preparation.display(), run.record())) {
+    if (!request.isConfirmed().get() && !isConfirmed(outline.question(), preparation.display(), run.record(), again)) {
       return Exit.REFUSED;
     }
     request.isConfirmed().set(true);
@@ -245,20 +256,31 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
         ? Optional.of(new RollbackRefusal(again, outline.down()))
         : Optional.<RollbackRefusal>empty();
     int status = rollback.run(own.get(), target, signals, store, Optional.empty(),
-        Optional.of(undone(run, request.goal(), refusal)));
+        Optional.of(undone(run, request.recorded(own.get().program()), refusal)));
     if (status == Exit.REFUSED && !rollback.hasBegun()) {
-      preparation.display().progress(notStarted);
+      preparation.display().progress(rollback.needsAcceptance() ? unaccepted(again) : notStarted);
     }
     return status;
   }
 
-  private boolean isConfirmed(String question, RunDisplay display, RunRecord run) throws InterruptedException {
+  private static String unaccepted(String again) {
+    return "The rollback was not started. If those changes are fine:\n  " + again + " "
+        + RollbackRequest.ACCEPT_CHANGES;
+  }
+
+  private boolean isConfirmed(String question, RunDisplay display, RunRecord run, String again)
+      throws InterruptedException {
+    var declined = "Nothing was rolled back. To roll back later:\n  " + again + (CopiedRun.origin(run).isPresent()
+        ? ""
+        : "\nFor the state, and the other choices:\n  upg show " + run.folder().name() + run.folder().storeOption());
     try {
       if (display.confirmBeforeRun(question)) {
         return true;
       }
-      display.hint("Nothing was rolled back. `upg show " + run.folder().name() + run.folder().storeOption()
-          + "` has the state, and what to type.");
+      display.hint(declined);
+    } catch (InterruptedException e) {
+      display.hint("\n" + declined);
+      throw e;
     } catch (Confirmation.CannotAsk e) {
       environment().refuse(question + "\nupg: There is no terminal to ask. To answer yes, add `--yes`.");
     }
@@ -276,7 +298,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
             + "\nupg: End it with `" + continued.record().abort() + "`.");
       }
       facts = facts(run, rollback.preparation().options().limit(), Optional.of(continued.folder()));
-      undone = undone(run, continued.record().rollbackGoal(), Optional.empty());
+      undone = undone(run, Optional.empty(), Optional.empty());
     } catch (IOException e) {
       return unreadable(e);
     }
@@ -285,10 +307,21 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
         .map(own -> rollback.run(own, target, signals, store, Optional.empty(), Optional.of(undone)))
         .orElse(Exit.REFUSED);
     try {
-      return status == Exit.FINE ? reportRest(run, undone.goal()) : status;
+      if (status == Exit.FINE && !continued.aborting() && hasNextStep(run, continued.record())) {
+        display().progress("\n");
+        return status;
+      }
+      return status == Exit.FINE ? reportRest(run, continued.record().rollbackGoal()) : status;
     } catch (IOException e) {
       return status;
     }
+  }
+
+  /** Whether {@code --to} takes another rollback after this one. */
+  private boolean hasNextStep(Continuation run, RunRecord rollback) throws IOException {
+    var goal = RollbackGoal.of(rollback);
+    return goal.isPresent() && !RollbackRoute.of(goal.get().version(), run.record(), store,
+        selected(run, goal.get().limit(), new Diagnostics())).steps().isEmpty();
   }
 
   /** @param nodes those that this rollback returns */
@@ -299,7 +332,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
         .withDown(later.unchecked().stream().filter(bound.addresses()::containsKey).toList());
   }
 
-  private RolledBack undone(Continuation run, Optional<String> goal, Optional<RollbackRefusal> refusal)
+  private RolledBack undone(Continuation run, Optional<RollbackGoal> goal, Optional<RollbackRefusal> refusal)
       throws IOException {
     var facts = StoredOptions.facts(options(), bound, target, store, environment());
     run.record().rollbackPlaybook().ifPresent(file -> facts.put(WayBack.PLAYBOOK, file));

@@ -1,13 +1,19 @@
 package dev.upg.cli.running;
 
+import dev.upg.cli.options.RunOptions;
 import dev.upg.cli.options.RunPolicy;
+import dev.upg.cli.options.StoredOptions;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.run.bind.Acceptances;
 import dev.upg.run.history.WayBack;
 import dev.upg.run.session.Continuation;
+import dev.upg.run.session.CopiedRun;
+import dev.upg.run.session.LockAdvice;
+import dev.upg.run.session.RollbackGoal;
 import dev.upg.run.session.VersionHistory;
 import dev.upg.transport.host.ShellQuote;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +30,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public record RollbackRequest(Map<String, String> settings, List<String> limit, Optional<String> goal, RunPolicy policy,
     AtomicBoolean isConfirmed) {
-  /** The command that asks for the same again, without secrets. */
-  String command(Continuation run, CheckedProgram rollback) {
-    var words = new ArrayList<>(List.of(run.record().command("rollback")));
+  static final String ACCEPT_CHANGES = "--accept-changes";
+
+  /**
+   * The command that asks for the same again, without secrets.
+   *
+   * @param options those of the run that is undone
+   */
+  String command(Continuation run, CheckedProgram rollback, RunOptions options) {
+    var words = new ArrayList<>(List.of(start(run, options)));
     goal.ifPresent(version -> words.add("--to " + ShellQuote.word(version)));
     if (!limit.isEmpty()) {
       words.add("--limit " + ShellQuote.word(String.join(",", limit)));
@@ -44,10 +56,27 @@ public record RollbackRequest(Map<String, String> settings, List<String> limit, 
       words.add("--reason " + ShellQuote.word(String.join("; ", new LinkedHashSet<>(givenUp.values()))));
     }
     policy.approved().forEach(name -> words.add("--approve " + ShellQuote.word(name)));
+    if (run.acceptChanges()) {
+      words.add(ACCEPT_CHANGES);
+    }
     if (policy.yes()) {
       words.add("--yes");
     }
     return String.join(" ", words);
+  }
+
+  /** The copy of another machine's run is deleted if nothing has been changed. */
+  private static String start(Continuation run, RunOptions options) {
+    return CopiedRun.origin(run.record())
+        .map(origin -> LockAdvice.takeOver(origin, StoredOptions.access(options)) + run.record().secretOptions())
+        .orElseGet(() -> run.record().command("rollback"));
+  }
+
+  /** What {@code --to} asks for, without secrets. */
+  Optional<RollbackGoal> recorded(CheckedProgram rollback) {
+    var shown = new LinkedHashMap<>(settings);
+    shown.keySet().removeIf(name -> Preparation.isSecret(rollback, name));
+    return goal.map(version -> new RollbackGoal(version, limit, shown));
   }
 
   boolean setsParameters() {

@@ -78,6 +78,9 @@ abstract sealed class RunDisplay {
   /** Something to read while it takes a moment; no program needs it. */
   void progress(String text) {}
 
+  /** The limit is upg's own, as in a rollback, and needs no warning. */
+  void limitIsImplied() {}
+
   abstract void logIsIn(Path file);
 
   abstract EventListener view();
@@ -148,6 +151,11 @@ abstract sealed class RunDisplay {
       view.limitedTo(options.limit());
       options.practice().filter(RunOptions.Practice::isSimulated)
           .ifPresent(practice -> view.alsoTimedBy(Clock.system()::now));
+    }
+
+    @Override
+    void limitIsImplied() {
+      view.limitedTo(List.of());
     }
 
     @Override

@@ -32,8 +32,11 @@ public final class Acceptances {
             .map(reasons::get));
   }
 
-  /** A warning for each code that isn't among the {@code used} ones. */
+  /** A warning for each code that isn't among the {@code used} ones. A rollback gets none: it inherits the codes of its run. */
   public static List<String> unused(Bound bound, Collection<String> used) {
+    if (bound.undone().isPresent()) {
+      return List.of();
+    }
     return of(bound).keySet().stream().filter(code -> used.stream().noneMatch(one -> FindingCode.covers(code, one)))
         .map(code -> "`--accept " + code + "` was not used: no finding that can be accepted had this code").toList();
   }

@@ -320,6 +320,14 @@ public final class JournalFile implements OpenJournal {
     return known.entries();
   }
 
+  /** The whole lines from an offset on. */
+  public synchronized byte[] bytesFrom(long offset) throws IOException {
+    if (broken) {
+      throw new IOException("an earlier write to the journal failed");
+    }
+    return bytes(file, offset);
+  }
+
   @Override
   public synchronized void close() throws IOException {
     Files.deleteIfExists(reserve);

@@ -61,6 +61,23 @@ public record RunFolder(Path path) implements RunFiles {
     Files.createDirectories(runs, ownerOnly("rwx------"));
     var name = NAME.format(after(all(directory), LocalDateTime.ofInstant(now, zone)))
         + "-%04x".formatted(ThreadLocalRandom.current().nextInt(0x10000)) + suffix;
+    return create(runs, name);
+  }
+
+  /** Makes an empty one of this name. One that exists is deleted, unless a process works on it. */
+  public static RunFolder recreate(Path directory, String name) throws IOException {
+    var runs = Files.createDirectories(runs(directory), ownerOnly("rwx------"));
+    var old = new RunFolder(runs.resolve(name));
+    if (old.exists(JOURNAL) && old.isHeld()) {
+      throw old.held();
+    }
+    if (Files.exists(old.path)) {
+      old.delete();
+    }
+    return create(runs, name);
+  }
+
+  private static RunFolder create(Path runs, String name) throws IOException {
     var folder = new RunFolder(Files.createDirectory(runs.resolve(name), ownerOnly("rwx------")));
     for (var file : List.of(LOG, JOURNAL, Sources.file(0), EVIDENCE)) {
       Files.createFile(folder.path.resolve(file), ownerOnly("rw-------"));

@@ -37,6 +37,7 @@ public final class ClusterLock implements AutoCloseable {
   private final Releases releases;
   /** Of the keepers. */
   private final List<LockFile> files;
+  private final List<LockNode> keepers;
   private final Renewals renewals;
   private final Supplier<Holder> me;
   private final BooleanSupplier isLeased;
@@ -57,6 +58,7 @@ public final class ClusterLock implements AutoCloseable {
   private ClusterLock(LockTargets nodes, Supplier<Holder> me, BooleanSupplier isLeased, Claim claim, Clock clock) {
     this.releases = new Releases(nodes, clock);
     this.files = nodes.keepers().stream().map(node -> new LockFile(node, isLeased, releases::has)).toList();
+    this.keepers = nodes.keepers();
     this.renewals = new Renewals(files, this::isKept);
     this.me = me;
     this.isLeased = isLeased;
@@ -251,6 +253,14 @@ public final class ClusterLock implements AutoCloseable {
   /** A node that doesn't answer is asked again next time; one that names another holder ends the run. */
   private void renew() throws InterruptedException {
     var began = clock.now();
+    // The rollback that has taken over a silent run may have ended, and left no lock to meet.
+    if (me.get().hasCopy() && (clock.since(renewed).compareTo(LEASE) > 0 || clock.wokeSince(renewed))) {
+      Takeovers.find(keepers, me.get().run()).filter(taken -> !claim.from().contains(taken.holder().run()))
+          .ifPresent(this::lost);
+      if (loss.isPresent()) {
+        return;
+      }
+    }
     int held = renewals.run(me.get());
     renewals.takeover().ifPresentOrElse(this::lost,
         () -> renewed = isKept(held) || claim.isUnknownToo() ? began : renewed);
@@ -275,13 +285,19 @@ public final class ClusterLock implements AutoCloseable {
     end(file -> {
       var holder = former.isEmpty()
           ? earlier
-          : Optional.ofNullable(former.get(file)).filter(isNeeded).map(LockFailure.Held::holder);
+          : Optional.ofNullable(former.get(file)).filter(isNeeded).map(ClusterLock::givenBack);
       if (holder.isPresent()) {
         file.takeFrom(me.get().owner(), holder.get());
       } else {
         file.release(me.get());
       }
     });
+  }
+
+  /** Writing a lock renews it, and the rollback of a run that counts as dead must not have to wait for it again. */
+  private static Holder givenBack(LockFailure.Held lock) {
+    var holder = lock.holder();
+    return lock.isStale() && holder.hasCopy() && !holder.stopped() ? holder.stoppedWith(holder.lastReport()) : holder;
   }
 
   @Override

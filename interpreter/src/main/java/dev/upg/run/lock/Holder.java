@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param stopped true for a run that ended half-way: it has no process that could renew the lease
  * @param now what it is at, or what it left half done; may be empty
  * @param fence the fencing number of a run in a shared store, which grows with each process; 0 for a run in a directory
- * @param entries how many journal entries such a run has made durable
+ * @param entries how many journal entries such a run has made durable; for any other, the bytes of its {@link JournalCopy}, or 0 if it keeps none
  */
 public record Holder(String run, String user, String host, long pid, String since, String doing, String folder,
     boolean stopped, String now, long fence, long entries, RollbackOffer rollback) {
@@ -32,6 +32,14 @@ public record Holder(String run, String user, String host, long pid, String sinc
 
   public Holder fenced(long number, long durableEntries) {
     return new Holder(run, user, host, pid, since, doing, folder, stopped, now, number, durableEntries, rollback);
+  }
+
+  public Holder withCopy(long bytes) {
+    return fenced(0, bytes);
+  }
+
+  public boolean hasCopy() {
+    return !isInStore() && entries > 0;
   }
 
   public Holder with(RollbackOffer offer) {
@@ -72,11 +80,16 @@ public record Holder(String run, String user, String host, long pid, String sinc
     return new Holder(run, user, host, pid, since, doing, folder, true, leftBehind, fence, entries, rollback);
   }
 
+  /** What it may have left, if it has stopped responding. */
+  public String lastReport() {
+    return now.isEmpty() ? "unknown; any node may be down" : now + ". Those nodes, or later ones, may be down";
+  }
+
   /** One {@code name=value} a line. */
   public String text() {
     var lines = new ArrayList<>(List.of("run=" + owner(), "user=" + user, "host=" + host, "pid=" + pid,
         "since=" + since, "doing=" + doing, "folder=" + folder, "stopped=" + stopped, "now=" + now));
-    if (isInStore()) {
+    if (isInStore() || hasCopy()) {
       lines.add("entries=" + entries);
     }
     if (!rollback.equals(RollbackOffer.NONE)) {

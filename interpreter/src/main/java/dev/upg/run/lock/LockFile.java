@@ -38,7 +38,16 @@ final class LockFile {
 
   /** The file in which a node remembers that a run has released its locks. It names the last process that did. */
   static LockFile releaseOf(String run, LockNode node) {
-    return new LockFile(new LockNode(node.name(), node.key() + ".released." + run.replaceAll("[^\\w.-]", "_"),
+    return about(run, "released", node);
+  }
+
+  /** The file in which a node remembers who has taken a run over to roll it back. */
+  static LockFile takeoverOf(String run, LockNode node) {
+    return about(run, "taken", node);
+  }
+
+  private static LockFile about(String run, String event, LockNode node) {
+    return new LockFile(new LockNode(node.name(), node.key() + "." + event + "." + run.replaceAll("[^\\w.-]", "_"),
         node.host(), node.folder()));
   }
 

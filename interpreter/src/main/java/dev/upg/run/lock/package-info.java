@@ -19,6 +19,9 @@
  * <p>A run that can't release the lock of a node, because that is down, leaves {@code machine.released.RUN} on the others. Whoever meets that lock later
  * finds this file and replaces the lock without asking.
  *
+ * <p>A run that has a way back and no store keeps a {@link dev.upg.run.lock.JournalCopy} on its keepers. Whoever rolls it back from that leaves
+ * {@code machine.taken.RUN} there, so that the run doesn't go on afterwards.
+ *
  * <p>A run in a shared store writes its name as {@code NAME@FENCE}. A process replaces a lock of its own run only if that has a lower number.
  */
 package dev.upg.run.lock;

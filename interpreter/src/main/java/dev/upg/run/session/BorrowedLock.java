@@ -7,9 +7,12 @@ import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.ClusterLock;
 import dev.upg.run.lock.Holder;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,10 +27,14 @@ final class BorrowedLock {
   private final Holder me;
   private final RunStore store;
   private final Map<String, Holder> lenders = new LinkedHashMap<>();
+  private final List<Holder> taken = new ArrayList<>();
+  private final Consumer<Holder> onTaken;
   private final boolean wasBorrowed;
   private boolean isOwn;
 
-  BorrowedLock(RunFiles run, Holder me, RunStore store) throws IOException {
+  /** @param onTaken is told of each run that loses the cluster for good */
+  BorrowedLock(RunFiles run, Holder me, RunStore store, Consumer<Holder> onTaken) throws IOException {
+    this.onTaken = onTaken;
     this.run = run;
     this.me = me;
     this.store = store;
@@ -43,6 +50,11 @@ final class BorrowedLock {
 
   synchronized Set<String> lenders() {
     return Set.copyOf(lenders.keySet());
+  }
+
+  /** The runs that have lost the cluster to this process. */
+  synchronized List<Holder> taken() {
+    return List.copyOf(taken);
   }
 
   /** Also for the lock of a single node, which is taken for a change. */
@@ -67,6 +79,8 @@ final class BorrowedLock {
     }
     lenders.values().stream().flatMap(lender -> LockHolderState.here(lender, store).stream())
         .forEach(lender -> TakenOver.say(lender, me));
+    lenders.values().forEach(onTaken);
+    taken.addAll(lenders.values());
     lenders.clear();
     try {
       run.remove(FILE);

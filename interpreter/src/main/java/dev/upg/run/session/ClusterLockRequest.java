@@ -9,6 +9,7 @@ import dev.upg.run.lock.Claim;
 import dev.upg.run.lock.ClusterLock;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
+import dev.upg.run.lock.Takeovers;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -19,7 +20,11 @@ import java.util.function.Supplier;
 
 /** Asks for the cluster, and tells whoever doesn't get it. */
 record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes, Holder me, RunStatus doing,
-    RunStore store, Optional<StoreFencing> fencing) {
+    RunRequest request, Optional<StoreFencing> fencing, CopyOnNodes copy) {
+  private RunStore store() {
+    return request.store();
+  }
+
   /** A read-only run takes no lock. Like any other, it doesn't start if the cluster can't be reached. */
   ClusterHold enterWithoutLock() throws Refused, InterruptedException {
     var unreachable = ClusterLock.noneReachable(nodes.ofCluster());
@@ -27,32 +32,31 @@ record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes
       front.show(HeldCluster.told(unreachable.get()));
       throw new Refused(RunResult.REFUSED);
     }
-    return new ClusterHold(Optional.empty(), borrowed, nodes, store, Optional.empty());
+    return new ClusterHold(Optional.empty(), borrowed, nodes, request, Optional.empty(), copy);
   }
 
   /**
    * A person at a terminal is asked about a run that doesn't work.
    *
-   * @param takeOver the runs that the cluster may be taken from
    * @param halfDone the runs of this folder that left some of it half done
-   * @param rolledBack the run whose lock and settings pass to this one
    */
-  ClusterHold enter(List<String> takeOver, List<RunRecord> halfDone, Optional<String> rolledBack, Instant now)
-      throws Refused, InterruptedException {
-    var named = new HashSet<>(takeOver);
+  ClusterHold enter(List<RunRecord> halfDone, Instant now) throws Refused, InterruptedException {
+    requireNotTakenOver();
+    var rolledBack = request.rollsBack().map(RolledBack::name);
+    var named = new HashSet<>(request.takeOver());
     rolledBack.ifPresent(named::add);
     var idle = new LinkedHashSet<>(borrowed.lenders());
     for (var record : halfDone) {
       if (!named.contains(record.folder().name())) {
-        front.show(List.of(HeldCluster.told(record, now)));
+        front.show(List.of(HeldCluster.told(record, now, request.lockAdvice())));
         if (!agrees(record.folder().name())) {
           throw new Refused(RunResult.HELD);
         }
         idle.add(record.folder().name());
       }
     }
-    var told = new LinkedHashSet<>(rolledBack.stream().toList());
-    var hold = new ClusterHold(lock(named, rolledBack, idle, told), borrowed, nodes, store, fencing);
+    var told = new LinkedHashSet<>(request.undone());
+    var hold = new ClusterHold(lock(named, rolledBack, idle, told), borrowed, nodes, request, fencing, copy);
     for (var record : halfDone) {
       if (!borrowed.lenders().contains(record.folder().name())) {
         borrowed.from(LeftoverSettings.holder(record));
@@ -62,6 +66,22 @@ record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes
       }
     }
     return hold;
+  }
+
+  /** A run that another machine has begun to roll back is out of date here, whatever its journal says. */
+  private void requireNotTakenOver() throws Refused, InterruptedException {
+    var run = request.subject().filter(record -> record.rollbackPlaybook().isPresent() && !store().isShared());
+    if (run.isEmpty() || request.practice().isPresent()) {
+      return;
+    }
+    var folder = run.get().folder();
+    var successor = Takeovers.find(nodes.ofCluster(), folder.name())
+        .filter(held -> !request.takeOver().contains(held.holder().run()));
+    if (successor.isPresent()) {
+      TakenOver.say(folder, successor.get().holder());
+      front.show(List.of(HeldCluster.takenOver(folder.name(), successor.get())));
+      throw new Refused(RunResult.REFUSED);
+    }
   }
 
   /**
@@ -76,9 +96,9 @@ record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes
     if (targets.keepers().isEmpty()) {
       return Optional.empty();
     }
-    Supplier<Holder> holder = () -> me.at(doing.text());
+    Supplier<Holder> holder = () -> copy.in(me.at(doing.text()));
     var claim = new Claim(named, rolledBack, idle,
-        held -> LockHolderState.isOver(held.holder(), store) || (nodes.isOrphaned(held) && !works(held)), this::works,
+        held -> LockHolderState.isOver(held.holder(), store()) || (nodes.isOrphaned(held) && !works(held)), this::works,
         held -> taken(held, told), living -> front.hint("Waiting 30s for run " + living.run() + " (" + living.user()
             + "@" + living.host() + ") to notice the takeover…"));
     try {
@@ -87,7 +107,7 @@ record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes
           : ClusterLock.take(targets, holder, claim, Clock.system(), front::stop));
     } catch (LockFailure.Denied denied) {
       front.show(switch (denied.why()) {
-        case LockFailure.Held held -> List.of(HeldCluster.told(held, store));
+        case LockFailure.Held held -> List.of(HeldCluster.told(held, request.lockAdvice()));
         case LockFailure.Unreadable unreadable -> List.of(HeldCluster.told(unreadable));
         case LockFailure.Unknown unknown -> HeldCluster.told(unknown);
       });
@@ -103,14 +123,14 @@ record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes
   }
 
   private boolean works(LockFailure.Held held) {
-    return LockHolderState.of(held, store) == LockHolderState.WORKING;
+    return LockHolderState.of(held, store()) == LockHolderState.WORKING;
   }
 
   private void taken(LockFailure.Held held, Set<String> told) {
     if (told.add(held.holder().run())) {
-      LeftoverSettings.told(held, store).ifPresent(front::hint);
+      LeftoverSettings.told(held, store()).ifPresent(front::hint);
     }
-    if (!LockHolderState.isOver(held.holder(), store) && !nodes.isOrphaned(held)) {
+    if (!LockHolderState.isOver(held.holder(), store()) && !nodes.isOrphaned(held)) {
       borrowed.from(held.holder());
     }
   }

@@ -7,7 +7,6 @@ import dev.upg.language.diagnostic.Severity;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.effect.HostError;
 import dev.upg.run.history.RunRecord;
-import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Claim;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
@@ -32,61 +31,61 @@ final class HeldCluster {
 
   private HeldCluster() {}
 
-  static Diagnostic told(LockFailure.Held held, RunStore store) {
-    return told(LeftoverSettings.current(held, store), LockHolderState.of(held, store),
-        "on `" + held.node() + "`", held.idle());
+  static Diagnostic told(LockFailure.Held held, LockAdvice advice) {
+    var state = LockHolderState.of(held, advice.store());
+    var holder = LeftoverSettings.current(held, advice.store());
+    return facts(holder, state, "on `" + held.node() + "`", held.idle())
+        .help(advice.text(holder, state, held.idle(), advice.isOwn(holder)));
   }
 
   /** A node that this run was about to change. */
-  static Diagnostic told(String node, LockFailure.Held held, RunStore store) {
-    var facts = told(held, store).notes().stream().filter(note -> !note.name().equals("help")).toList();
+  static Diagnostic told(String node, LockFailure.Held held, LockAdvice advice) {
+    var facts = told(held, advice).notes().stream().filter(note -> !note.name().equals("help")).toList();
     var holder = held.holder();
-    boolean works = LockHolderState.of(held, store) == LockHolderState.WORKING;
+    boolean works = LockHolderState.of(held, advice.store()) == LockHolderState.WORKING;
     var title = (works ? "Another run is working on `" : "An unfinished run holds the lock on `") + node + "`";
     return new Diagnostic(Severity.ERROR, Code.CLUSTER_HELD, title, Optional.empty(), List.of(), facts).help((works
         ? "Wait for it to finish, or contact " + holder.user() + ". Then retry."
-        : "Finish it first: run `upg resume " + LeftoverSettings.selector(holder) + "` or `upg abort "
-            + LeftoverSettings.selector(holder) + "` in\n" + LeftoverSettings.place(holder) + ". Then retry.")
+        : "Finish it first in " + LeftoverSettings.place(holder) + " with one of these, then retry:\n  upg resume "
+            + LeftoverSettings.selector(holder) + "\n  upg abort " + LeftoverSettings.selector(holder))
         + "\nTo take over the node instead, stop this run and resume it with `--take-over " + holder.run() + "`.");
   }
 
   /** A run of this folder, whose lock may be gone from the nodes. */
-  static Diagnostic told(RunRecord record, Instant now) {
+  static Diagnostic told(RunRecord record, Instant now, LockAdvice advice) {
     var holder = LeftoverSettings.holder(record);
-    return told(holder,
-        record.state() == RunRecord.State.DIED && !record.isEndUnknown()
-            ? LockHolderState.DIED
-            : LockHolderState.STOPPED,
-        holder.isInStore() ? "in the store" : "in this directory's runs", Duration.between(record.last(), now));
+    var state = record.state() == RunRecord.State.DIED && !record.isEndUnknown()
+        ? LockHolderState.DIED
+        : LockHolderState.STOPPED;
+    var idle = Duration.between(record.last(), now);
+    return facts(holder, state, holder.isInStore() ? "in the store" : "in this directory's runs", idle)
+        .help(advice.text(holder, state, idle, true));
   }
 
-  private static Diagnostic told(Holder holder, LockHolderState state, String seen, Duration idle) {
+  /** For the operator of a run that somebody else has taken over to roll it back. */
+  static Diagnostic takenOver(String run, LockFailure.Held successor) {
+    var holder = successor.holder();
+    return Diagnostic.error(Code.CLUSTER_HELD, "Run " + run + " was taken over to be rolled back")
+        .with(new Note("who", holder.user() + "@" + holder.host())).with(new Note("since", time(holder.since())))
+        .help("Nothing was changed now. This directory's record of the run is out of date.\n"
+            + "To see how the rollback went, in " + LeftoverSettings.place(holder) + ":\n  upg show " + holder.run()
+            + "\nTo upgrade again, start a new run with `upg run`.");
+  }
+
+  /** Who is down comes first. */
+  private static Diagnostic facts(Holder holder, LockHolderState state, String seen, Duration idle) {
     var told = Diagnostic.error(Code.CLUSTER_HELD, switch (state) {
       case WORKING -> "Another run is working on this cluster";
       case STOPPED -> "An unfinished run holds the cluster lock";
       case DIED -> "A run that died holds the cluster lock";
       case SILENT -> "A run that stopped responding holds the cluster lock";
-    }).with(new Note("run", holder.run() + ", " + holder.doing()))
-        .with(new Note("who", holder.user() + "@" + holder.host() + ", process " + holder.pid()))
-        .with(new Note("since", time(holder.since())));
-    var now = holder.now();
-    if (state == LockHolderState.SILENT) {
-      now = now.isEmpty() ? "unknown; any node may be down" : now + ". Those nodes, or later ones, may be down";
-    }
-    told = now.isEmpty() ? told : told.with(new Note(state == LockHolderState.WORKING ? "now" : "left", now));
-    told = told.with(new Note("seen", seen + ", last update " + TimeText.whole(idle) + " ago"));
-    return told.help(switch (state) {
-      case WORKING ->
-        "Wait for it to finish, or contact " + holder.user()
-            + ".\nTo force it to stop before its next change, use `--take-over " + holder.run() + "`.";
-      case STOPPED, DIED,
-          SILENT ->
-        (state == LockHolderState.SILENT ? "Ask " + holder.user() + " whether it is still running.\n" : "") + "In "
-            + LeftoverSettings.place(holder) + ", run `upg resume " + LeftoverSettings.selector(holder)
-            + "` to continue it\nor `upg abort " + LeftoverSettings.selector(holder)
-            + "` to restore its settings." + RollbackOffers.advice(holder) + "\nTo start over anyway, use `--take-over "
-            + holder.run() + "`.";
     });
+    var now = state == LockHolderState.SILENT ? holder.lastReport() : holder.now();
+    told = now.isEmpty() ? told : told.with(new Note(state == LockHolderState.WORKING ? "now" : "left", now));
+    return told.with(new Note("run", holder.run() + ", " + holder.doing()))
+        .with(new Note("who", holder.user() + "@" + holder.host() + ", process " + holder.pid()))
+        .with(new Note("since", time(holder.since())))
+        .with(new Note("seen", seen + ", last update " + TimeText.whole(idle) + " ago"));
   }
 
   static Diagnostic told(LockFailure.Unreadable unreadable) {

@@ -29,8 +29,17 @@ final class LeftoverSettings {
 
   private static Optional<String> told(Holder holder, String verb, String what) {
     return Optional.of("Taking over from run " + holder.run() + ", which " + verb + ": " + what
-        + "\nIts temporary settings will not be restored automatically. Restore them manually, or run `upg abort "
-        + selector(holder) + "`\nin " + place(holder) + " after this run finishes.").filter(text -> !what.isEmpty());
+        + "\nIts temporary settings will not be restored automatically.").filter(text -> !what.isEmpty());
+  }
+
+  /** For the end of a run that has taken the cluster from this one, and not rolled it back. */
+  static Optional<String> reminder(Holder holder) {
+    var changed = holder.rollback().returns().isEmpty()
+        ? ""
+        : "\nIts own rollback would return " + holder.rollback().returns() + ". Check those that this run left out.";
+    return Optional.of("warning: run " + holder.run() + " is still unfinished. It had left: " + holder.now() + changed
+        + "\nThis run has not restored its settings. Do that manually, or in " + place(holder) + ":\n  upg abort "
+        + selector(holder)).filter(text -> !holder.now().isEmpty());
   }
 
   /** What the lock says is up to one renewal old; the journal, where it is at hand, says it as it is. */

@@ -68,8 +68,7 @@ final class LockNodes {
     request.store().cluster().map(Stream::of)
         .orElseGet(() -> request.inventories().stream().map(file -> request.absolute(file).toString()))
         .forEach(name -> sum.update(name.getBytes(StandardCharsets.UTF_8)));
-    return request.continuation().or(() -> request.rollsBack().map(RolledBack::run))
-        .map(run -> run.contents().opened().facts().get(LOCAL_LOCK))
+    return request.subject().map(run -> run.opened().facts().get(LOCAL_LOCK))
         .orElse("inventory-%08x".formatted(sum.getValue()));
   }
 

@@ -38,11 +38,11 @@ import java.util.stream.Collectors;
  * @param playbook where that lies
  * @param options those that it is bound with, as {@link RunRequest#facts}
  * @param reverted see {@link LaterRuns#reverted}
- * @param goal the version of {@code --to}
+ * @param goal that of {@code --to}, for a new rollback
  * @param refusal empty if a rollback that fails before its first change is to be resumed
  */
 public record RolledBack(Continuation run, Bound bound, Path playbook, Map<String, String> options,
-    Map<String, Set<String>> reverted, Optional<String> goal, Optional<RollbackRefusal> refusal) {
+    Map<String, Set<String>> reverted, Optional<RollbackGoal> goal, Optional<RollbackRefusal> refusal) {
   /** In the run's folder: a line for each node that a rollback has returned, with that rollback's name before it. */
   private static final String FILE = "rolled-back";
   /** It holds the new release, whatever the playbook. */
@@ -96,7 +96,7 @@ public record RolledBack(Continuation run, Bound bound, Path playbook, Map<Strin
     var facts = new LinkedHashMap<String, String>();
     run.record().secrets().forEach(secret -> facts.put(RunRecord.SECRET + secret, "given"));
     facts.put(WayBack.ROLLS_BACK, name());
-    goal.ifPresent(version -> facts.put(WayBack.GOAL, version));
+    goal.map(RollbackGoal::facts).ifPresent(facts::putAll);
     var settings = run.record().scopes().stream().filter(scope -> !scope.restoresNothing()).toList();
     for (int i = 0; i < settings.size(); i++) {
       facts.put(WayBack.INHERITED + i, settings.get(i).brief() + ", from run " + name());

@@ -54,7 +54,7 @@ public final class RunIdentity {
     return files(bound.program().module());
   }
 
-  static Map<String, String> files(CheckedModule playbook) {
+  public static Map<String, String> files(CheckedModule playbook) {
     var files = new TreeMap<String, String>();
     Consumer<Span> add = part -> {
       files.put(part.file().name(), part.file().text());

@@ -1,6 +1,7 @@
 package dev.upg.run.session;
 
 import dev.upg.run.bind.Bound;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.FolderStore;
 import dev.upg.run.journal.RunStore;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What is to be run, and where its records go.
@@ -55,6 +57,25 @@ public record RunRequest(Bound bound, Path directory, Path playbook, List<Path> 
   public WorkingDirectory workingDirectory() {
     return new WorkingDirectory(continuation.or(() -> rollsBack.map(RolledBack::run)).map(Continuation::record),
         directory);
+  }
+
+  /** The run that is rolled back, or else the one that is continued. */
+  Optional<RunRecord> subject() {
+    return rollsBack.map(RolledBack::run).or(() -> continuation).map(Continuation::record);
+  }
+
+  /** The run of another machine that the {@link #subject} is a copy of. */
+  Optional<String> original() {
+    return subject().flatMap(CopiedRun::origin);
+  }
+
+  /** The runs whose settings pass to this one: the one that it rolls back, and an {@link #original}. */
+  List<String> undone() {
+    return Stream.concat(rollsBack.map(RolledBack::name).stream(), original().stream()).toList();
+  }
+
+  LockAdvice lockAdvice() {
+    return new LockAdvice(store, LockAdvice.access(facts), true);
   }
 
   boolean isReadOnly() {

@@ -7,6 +7,8 @@ public enum RunResult {
   PARTLY_RESTORED,
   /** Nothing was run; the front end was told why. */
   REFUSED,
+  /** The same, only for want of {@code --accept-changes}. */
+  UNACCEPTED,
   /** Nothing was run: another run holds the cluster, or another process holds this run. */
   HELD
 }

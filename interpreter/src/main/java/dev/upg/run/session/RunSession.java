@@ -14,14 +14,15 @@ import dev.upg.run.execute.Run;
 import dev.upg.run.execute.Schedule;
 import dev.upg.run.history.OpenScope;
 import dev.upg.run.history.RunRecord;
-import dev.upg.run.history.WayBack;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.HeldJournal;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.RunKey;
 import dev.upg.run.journal.StoreException;
+import dev.upg.run.lock.ClusterLock;
+import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockNode;
-import dev.upg.run.lock.RollbackOffer;
+import dev.upg.run.lock.Takeovers;
 import dev.upg.run.plan.Planning;
 import dev.upg.run.state.StateRemarks;
 import dev.upg.run.store.StoreJournal;
@@ -169,7 +170,7 @@ public final class RunSession {
     front.activity("Connecting to " + Names.of(new TreeSet<>(bound.addresses().keySet())));
     var status = new RunStatus();
     var me = ClusterHold.holder(bound.program().title(), journal, clock.now())
-        .with(request.facts().containsKey(WayBack.PLAYBOOK) ? RollbackOffer.UNKNOWN : RollbackOffer.NONE);
+        .with(RollbackOffers.atStart(request.facts(), request.rollsBack().isPresent()));
     var nodes = new LockNodes(request, connector);
     var fencing = journal.file() instanceof StoreJournal stored
         ? Optional.of(new StoreFencing(stored, journal.folder(), nodes.targets(), front))
@@ -188,14 +189,15 @@ public final class RunSession {
       if (resumesStored) {
         requireSameCluster(fencing.get(), journal.earlier());
       }
-      var lock = new ClusterLockRequest(front, new BorrowedLock(journal.folder(), me, request.store()), nodes, me,
-          status, request.store(), fencing);
+      var borrowed = new BorrowedLock(journal.folder(), me, request.store(), lender -> replace(lender, me, nodes));
+      var lock = new ClusterLockRequest(front, borrowed, nodes, me, status, request, fencing,
+          CopyOnNodes.of(request, journal, nodes));
       if (!request.isReadOnly()) {
         front.activity("Locking " + Names.of(nodes.targets().all().stream().map(LockNode::name).distinct().toList()));
       }
       hold = request.isReadOnly()
           ? lock.enterWithoutLock()
-          : lock.enter(request.takeOver(), halfDone, request.rollsBack().map(RolledBack::name), clock.now());
+          : lock.enter(halfDone, clock.now());
       if (resumesStored) {
         journal = recover(journal, fencing.get(), hold);
         if (!journal.earlier().state().canGoOn()) {
@@ -211,9 +213,17 @@ public final class RunSession {
     try (var observer = front.observe(journal.folder())) {
       // A read-only run has just checked the cluster, and changed nothing since.
       var lastLook = request.isReadOnly() ? Optional.<Duration>empty() : Optional.of(LAST_LOOK);
-      return run(journal, new Cluster(connector, hold, request.practice(), lastLook), status, observer, fencing);
+      return run(journal, new Cluster(connector, hold, request.practice(), lastLook), status, observer, hold);
     } finally {
-      hold.end(journal.record(), front::hint);
+      hold.end(journal.record(), front);
+    }
+  }
+
+  /** The original of a copy must not go on, and its locks on nodes that this run doesn't reach no longer count. */
+  private void replace(Holder lender, Holder me, LockNodes nodes) {
+    if (request.original().equals(Optional.of(lender.run()))) {
+      Takeovers.record(nodes.ofCluster(), lender.run(), me);
+      ClusterLock.release(lender, nodes.targets(), List.of(), false);
     }
   }
 
@@ -243,7 +253,7 @@ public final class RunSession {
   }
 
   private RunResult endedDuringOutage(RunJournal journal, ClusterHold hold) throws IOException {
-    hold.end(journal.earlier(), front::hint);
+    hold.end(journal.earlier(), front);
     boolean succeeded = journal.earlier().state() == RunRecord.State.SUCCEEDED;
     front.hint("Run " + journal.folder().name() + (succeeded ? " succeeded" : " was aborted")
         + " while the store was unavailable. The store is now up to date.");
@@ -251,8 +261,8 @@ public final class RunSession {
   }
 
   private RunResult run(RunJournal journal, Cluster cluster, RunStatus status, FrontEnd.Observer observer,
-      Optional<StoreFencing> fencing)
-      throws IOException {
+      ClusterHold hold) throws IOException {
+    var fencing = hold.fencing();
     front.activity(journal.recording().aborting() ? "Restoring settings" : "Running " + bound.program().title());
     TakenOver.end(journal.folder());
     try {
@@ -260,6 +270,7 @@ public final class RunSession {
     } catch (StoreException e) {
       throw e.beforeStart();
     }
+    hold.copy().update();
     observer.started(journal.how());
     request.workingDirectory().notice().ifPresent(front::hint);
     var ordered = continuation.map(earlier -> earlier.inOrder(bound)).orElse(bound);
@@ -273,7 +284,8 @@ public final class RunSession {
           }
           status.on(event);
           observer.on(event);
-        }, observer.operator(), journal.recording(), schedule(journal.recording().history().all(Entry.class).toList()));
+        }, observer.operator(), hold.copy().following(journal.recording()),
+        schedule(journal.recording().history().all(Entry.class).toList()));
     key.ifPresent(run::unlock);
     request.rollsBack()
         .ifPresent(undone -> run.rollsBack(abort -> undone.close(
@@ -381,6 +393,7 @@ public final class RunSession {
     var later = LaterChanges.of(hold.nodes()::lastChanges, record.folder().name(),
         undone.isPresent() || record.processes().isEmpty() ? record.opened().at() : record.processes().getLast().at(),
         clock);
+    later.values().removeIf(change -> CopiedRun.isOriginal(change.holder(), record));
     undone.ifPresent(
         earlier -> later.entrySet()
             .removeIf(change -> earlier.expects(change.getValue().holder(), change.getKey(), request.store())));
@@ -419,7 +432,8 @@ public final class RunSession {
         throw new Refused(RunResult.REFUSED);
       }
     } catch (Confirmation.CannotAsk e) {
-      throw new Refused(told + "\nupg: " + remedy);
+      front.error(told + "\nupg: " + remedy);
+      throw new Refused(RunResult.UNACCEPTED);
     }
   }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 final class RunStatus implements EventListener {
   /** By node: the step that it is in; may be empty. */
   private final Map<String, String> nodes = new LinkedHashMap<>();
-  private final List<String> scopes = new ArrayList<>();
+  private final List<RunEvent.ScopeEntered> scopes = new ArrayList<>();
 
   @Override
   public synchronized void on(RunEvent event) {
@@ -29,25 +30,39 @@ final class RunStatus implements EventListener {
       case RunEvent.NodeEnded e -> nodes.remove(e.node());
       case RunEvent.StepStarted e -> e.node().ifPresent(node -> nodes.replace(node, ": " + e.title()));
       case RunEvent.StepEnded e -> e.node().ifPresent(node -> nodes.replace(node, ""));
-      case RunEvent.ScopeEntered e -> scopes.add(e.scope());
-      case RunEvent.ScopeLeft e -> scopes.remove(e.scope());
+      case RunEvent.ScopeEntered e -> scopes.add(e);
+      case RunEvent.ScopeLeft e -> leave(e);
       default -> {
       }
     }
+  }
+
+  private void leave(RunEvent.ScopeLeft left) {
+    scopes.stream().filter(scope -> scope.scope().equals(left.scope()) && scope.node().equals(left.node())).findFirst()
+        .ifPresent(scopes::remove);
   }
 
   synchronized String text() {
     var parts = new ArrayList<String>();
     nodes.forEach((node, step) -> parts.add(node + step));
     if (!scopes.isEmpty()) {
-      parts.add("set: " + Names.of(scopes));
+      parts.add("set: "
+          + Names.of(scopes.stream().map(scope -> scope.text().isEmpty() ? scope.scope() : anonymous(scope.node()))
+              .distinct().toList()));
     }
     return String.join("; ", parts);
   }
 
+  /** For a scope that has a text of its own. That may hold values, and its call is source text that the operator may never have seen. */
+  private static String anonymous(Optional<String> node) {
+    return "hooks or temporary settings" + node.map(name -> " on " + name).orElse("");
+  }
+
   /** The same for a run that isn't at work, as everybody on a node may read it: neither values nor commands. */
   static String leftOnNodes(RunRecord record) {
-    return left(record, record.scopes().stream().map(scope -> scope.withoutValues().text()).toList(),
+    return left(record, record.scopes().stream().filter(scope -> !scope.restoresNothing())
+        .map(scope -> scope.enterText().isEmpty() ? scope.withoutValues().text() : anonymous(scope.node())).distinct()
+        .toList(),
         Entry.Intent::where);
   }
 

@@ -25,6 +25,11 @@ public record Recording(Journal journal, History history, String name, Instructi
     return new Recording(Journal.none(), History.none(), "", false);
   }
 
+  /** The same, with its entries going through another journal. */
+  public Recording through(Journal other) {
+    return new Recording(other, history, name, instructions, edits, selector, secretOptions);
+  }
+
   /** The name without the number of the process. */
   public String runName() {
     return name.replaceFirst("-\\d+$", "");

@@ -1,6 +1,7 @@
 package dev.upg.run.store;
 
 import dev.upg.run.clock.Clock;
+import dev.upg.run.clock.TimeText;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.journal.RunSummary;
@@ -8,6 +9,7 @@ import dev.upg.run.journal.StoreException;
 import dev.upg.run.store.postgres.PostgresAddress;
 import dev.upg.transport.host.ShellQuote;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -101,10 +103,17 @@ public final class PostgresStore implements RunStore {
    * @throws HeldJournal as soon as one renews its lease, which shows that it is alive
    */
   public void awaitLeases() throws IOException, InterruptedException {
-    for (var run : select("", "lease_until > clock_timestamp()")) {
+    awaitLeases("");
+  }
+
+  /** The same for the runs whose names start with the prefix. */
+  public void awaitLeases(String prefix) throws IOException, InterruptedException {
+    for (var run : select(prefix, "lease_until > clock_timestamp()")) {
       var first = run.state();
       if (run.isHeld()) {
-        database.say("Run " + run.name() + " is held by " + first.holder() + ". Waiting for its lease to expire");
+        var left = Duration.ofSeconds(first.remaining().orElse(Duration.ZERO).toSeconds() + 1);
+        database.say("Run " + run.name() + " is held by " + first.holder() + ". Waiting " + TimeText.whole(left)
+            + " for its lease to expire");
       }
       while (run.isHeld()) {
         if (run.state().expiry().filter(expiry -> !first.expiry().equals(Optional.of(expiry))).isPresent()) {

@@ -39,6 +39,18 @@ final class ClusterLockTest extends LocksInFolders {
   }
 
   @Test
+  void aRunThatWakesUpAfterItsRollbackMakesNoChange() throws Exception {
+    try (var sleeper = take(ANN.withCopy(1))) {
+      var rollback = take(BO, ANN.run());
+      Takeovers.record(nodes(), ANN.run(), BO);
+      rollback.close();
+      clock.passes(ClusterLock.LEASE.plusSeconds(1));
+      assertTrue(sleeper.refusal().orElseThrow().contains("taken over by run " + BO.run()));
+      assertFalse(Files.exists(file("n1")));
+    }
+  }
+
+  @Test
   void aLaterProcessOfAStoredRunFencesOffTheEarlierOne() throws Exception {
     var earlier = take(ANN.fenced(1, 5));
     earlier.take(node("n4"));

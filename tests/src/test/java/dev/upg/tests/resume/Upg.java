@@ -40,7 +40,6 @@ import dev.upg.run.session.LaterRuns;
 import dev.upg.run.session.RollbackAdvice;
 import dev.upg.run.session.RolledBack;
 import dev.upg.run.session.RunRequest;
-import dev.upg.run.session.RunResult;
 import dev.upg.run.session.RunSession;
 import dev.upg.tests.resume.Exit.Status;
 import dev.upg.transport.host.Connector;
@@ -264,7 +263,11 @@ final class Upg {
   private static Status session(RunRequest request, Terminal front, Clock clock) {
     var hosts = new Hosts(front.cluster, front.invocation, clock);
     var result = new RunSession(request, NATIVES, () -> hosts, file -> file, clock, front).execute();
-    return result == RunResult.PARTLY_RESTORED ? Status.ABORTED : Status.valueOf(result.name());
+    return switch (result) {
+      case PARTLY_RESTORED -> Status.ABORTED;
+      case UNACCEPTED -> Status.REFUSED;
+      default -> Status.valueOf(result.name());
+    };
   }
 
   /** What {@code upg show} says: the kill may have come after the end of the run. */
