@@ -2,7 +2,7 @@
 # The inventory has only host names. upg finds the init script, the package and the JMX login, which the SSH user can't read.
 
 JOB=check upg 0 run
-upg 0 plan --set version=newest
+upg 0 plan -v --set version=newest
 says 'home=/usr/share/cassandra .*nodetool -u operator -pwf /etc/cassandra/jmxremote.password.* unit=cassandra package=cassandra'
 
 # The first node fails, because each start is slow.

@@ -28,7 +28,7 @@ $(printf '%s-transport-security:
   cert-file: /etc/etcd/server.pem
   key-file: /etc/etcd/server.key\n' client peer)
 END
-upg 0 plan --set "version=${old%-*}" --set update_os=true
+upg 0 plan -v --set "version=${old%-*}" --set update_os=true
 says 'package=etcd-server'
 upg 0 run --set "version=${old%-*}"
 

@@ -3,7 +3,7 @@
 
 JOB=check upg 0 run
 says 'm1 10\.11\.[0-9]+, m2'
-upg 0 plan --set version=newest
+upg 0 plan -v --set version=newest
 says 'home=/usr .*socket=/run/mysqld/mysqld.sock .*unit=mariadb .*package=mariadb-server'
 never_says "can't (read|list)|guess"
 

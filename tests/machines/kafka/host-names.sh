@@ -4,7 +4,7 @@
 upgrade=(--set "version=$NEW" --set "archive=$(archive "$NEW")" --set heal_timeout=3m)
 
 JOB=check upg 0 run
-upg 0 plan "${upgrade[@]}"
+upg 0 plan -v "${upgrade[@]}"
 says "found on m1, m2, m3: home=/opt/kafka port=9092 config=$CONFIG unit=kafka"
 says 'broker_login=SASL_PLAINTEXT jaas_config=/opt/kafka/config/jaas.conf become=kafka'
 

@@ -5,7 +5,7 @@ JOB=check upg 0 run
 says "$(leader) $OLD \(leader\)"
 
 each disable_cpu_caches
-upg 0 plan --set "version=$NEW"
+upg 0 plan -v --set "version=$NEW"
 says 'config=/etc/mongod.conf unit=mongod package=mongodb-org-server user=mongodb'
 
 # There is no way back once a member has run 8.0, so the first one fails.

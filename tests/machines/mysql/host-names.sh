@@ -3,7 +3,7 @@
 
 JOB=check upg 0 run
 says 'm1 8.4.0 \(leader\)'
-upg 0 plan --set version=newest
+upg 0 plan -v --set version=newest
 says 'home=/usr .*package=mysql-community-server'
 says 'socket=/var/run/mysqld/shop.sock .*unit=mysql@shop'
 never_says "can't (read|list)|guess"

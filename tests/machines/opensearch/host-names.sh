@@ -2,7 +2,7 @@
 # The inventory has only host names, and the SSH user can't read /etc/opensearch, the data or the logs.
 
 JOB=check upg 0 run
-upg 0 plan --set version=newest
+upg 0 plan -v --set version=newest
 says config=/etc/opensearch/opensearch.yml
 says 'unit=opensearch .*package=opensearch'
 never_says 'a guess'

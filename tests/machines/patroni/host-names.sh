@@ -29,7 +29,7 @@ for node in "${NODES[@]}"; do reconfigure "$node" 's/username: patroni/username:
 await 30 eval '! shows m3 patroni running'
 JOB=check upg 0 run
 says "$(leader) 15\.[0-9]+ \(leader\)"
-upg 0 plan --set version=newest
+upg 0 plan -v --set version=newest
 says 'found on m1, m2, m3: home=/usr/lib/postgresql/15 .*package=postgresql-15'
 never_says "can't (connect|check)"
 upg 0 run --set version=newest

@@ -6,7 +6,7 @@ flag() { api m1 'feature-flags?columns=name,state' | grep -o "\"name\":\"$1\",\"
 JOB=check upg 0 run
 says "m1 $OLD, m2 $OLD, m3 $OLD"
 
-upg 0 plan --set "version=$NEW"
+upg 0 plan -v --set "version=$NEW"
 says 'home=/usr/lib/rabbitmq .*package=rabbitmq-server'
 never_says "can't (read|list|tell)|guess"
 

@@ -9,7 +9,8 @@ old=$(installed m1 redis-server)
 # No earlier run has seen m3.
 on m3 systemctl stop redis-server redis-sentinel
 upg 0 plan --set version=newest
-says 'm3.*cli_options=--tls .*from its unit.*already down, and so first: m3'
+says 'm3.*cli_options=--tls .*from its unit'
+says 'already down, and so first: m3'
 JOB=check upg 3 run
 says 'm3 is not ready: .*Connection refused'
 on m3 systemctl start redis-server redis-sentinel
@@ -20,7 +21,7 @@ says 'Redis refuses the login .*login-refused'
 never_says 'not responding'
 JOB=check upg 0 run
 says "logging in as admin.*m1 [0-9.]+ \(primary\)"
-upg 0 plan --set version=newest
+upg 0 plan -v --set version=newest
 says 'home=/usr .*unit=redis-server .*package=redis-server .*sentinel_unit=redis-sentinel .*sentinel_package=redis-sentinel'
 says 'cli_options=--tls --cacert /etc/redis/tls/ca.pem --cert /etc/redis/tls/server.pem --key /etc/redis/tls/server.key'
 

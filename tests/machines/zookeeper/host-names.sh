@@ -17,7 +17,7 @@ with_one_down() {
 }
 
 JOB=check upg 0 run
-upg 0 plan --set version=newest
+upg 0 plan -v --set version=newest
 says 'found on m1, m2, m3: .*unit=zookeeper .*package=zookeeperd'
 says 'home=/etc/zookeeper \(a guess\)'
 
@@ -39,7 +39,7 @@ expect 'the package' "$(installed m3 libzookeeper-java)" "$old"
 
 for node in "${NODES[@]}"; do use_tls "$node"; done
 JOB=check upg 0 run
-JOB=restart upg 0 plan
+JOB=restart upg 0 plan -v
 says 'tls_config=/etc/zookeeper/conf/zoo.cfg'
 with_one_down
 JOB=restart upg 0 run

@@ -49,7 +49,7 @@ final class EstimateTest extends CommandsInFolder {
 
   @Test
   void aLimitedRunIsScaled() throws IOException {
-    assertEnds(upg("plan a.upg -i hosts.ini"), Exit.FINE, NONE);
+    assertEnds(upg("plan a.upg -i hosts.ini -v"), Exit.FINE, NONE);
     var run = succeed("--limit web-2");
     var plan = upg("plan a.upg -i hosts.ini");
     assertEnds(plan, Exit.FINE, "\n\nestimate     about 33h, without pauses and questions\n             from run " + run
@@ -69,14 +69,14 @@ final class EstimateTest extends CommandsInFolder {
     var run = succeed("");
     assertEnds(upg("plan a.upg -i hosts.ini"), Exit.FINE, "about 3h");
     Files.delete(folder.resolve("new"));
-    assertEnds(upg("plan a.upg -i hosts.ini"), Exit.FINE, "none: run " + run + " did other work");
+    assertEnds(upg("plan a.upg -i hosts.ini -v"), Exit.FINE, "none: run " + run + " did other work");
   }
 
   @Test
   void aFailedRunCountsOnceItHasSucceededWithoutTheNightBetween() throws IOException, InterruptedException {
     write("broken-web-2", "");
     assertEnds(upg("run a.upg -i hosts.ini"), Exit.STOPPED);
-    assertEnds(upg("plan a.upg -i hosts.ini"), Exit.FINE, NONE);
+    assertEnds(upg("plan a.upg -i hosts.ini -v"), Exit.FINE, NONE);
     clock.sleep(Duration.ofDays(2));
     Files.delete(folder.resolve("broken-web-2"));
     assertEnds(new Session(folder).on(clock).run("resume"), Exit.FINE);
@@ -87,9 +87,9 @@ final class EstimateTest extends CommandsInFolder {
   void otherPlaybooksAndClustersDontCount() throws IOException {
     succeed("--limit web-1");
     write("other.ini", "[web]\nweb-[1:3] ansible_connection=local port=81\n");
-    assertEnds(upg("plan a.upg -i other.ini"), Exit.FINE, NONE);
+    assertEnds(upg("plan a.upg -i other.ini -v"), Exit.FINE, NONE);
     write("b.upg", PLAYBOOK.replace("10h", "1h"));
-    assertEnds(upg("plan b.upg -i hosts.ini"), Exit.FINE, NONE);
+    assertEnds(upg("plan b.upg -i hosts.ini -v"), Exit.FINE, NONE);
     write("b.upg", PLAYBOOK);
     assertEnds(upg("plan b.upg -i hosts.ini"), Exit.FINE, "about 33h");
     write("a.upg", PLAYBOOK.replace("10h", "1h"));
@@ -110,7 +110,7 @@ final class EstimateTest extends CommandsInFolder {
     write("new", "");
     succeed("");
     Files.delete(folder.resolve("new"));
-    assertEnds(upg("plan a.upg -i hosts.ini"), Exit.FINE, "did other work");
+    assertEnds(upg("plan a.upg -i hosts.ini -v"), Exit.FINE, "did other work");
   }
 
   private String succeed(String options) throws IOException {

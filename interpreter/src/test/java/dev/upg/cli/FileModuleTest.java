@@ -222,7 +222,7 @@ final class FileModuleTest extends ServersInFolders {
           file.show_diff(node, conf, "DIR/missing")
         }
         """;
-    assertEnds(upg("plan", turn, "--out", "a.upgplan"), Exit.FINE, "a/conf on a\n", "b/conf on b\n", "+port = 2",
+    assertEnds(upg("plan", turn, "--out", "a.upgplan"), Exit.FINE, "<server>/conf on <server>\n", "+port = 2",
         "can't be read on the node");
     write("a/conf", "port = 3\n");
     assertEnds(run("run", "a.upgplan"), Exit.FINE);

@@ -19,7 +19,6 @@ import picocli.CommandLine.Option;
         "Examples:", "  upg plan upgrade.upg -i hosts.yml --set version=2.5.0",
         "  upg plan pegasus/upgrade --practice",
         "  upg plan upgrade.upg -i hosts.yml --out tonight.upgplan", "  upg run tonight.upgplan", "",
-        "≈ marks current state that may change during the run.", "",
         "Exit status: 0 success, 1 the run would fail, 2 invalid input."})
 final class PlanCommand extends Subcommand {
   @Mixin
@@ -35,7 +34,8 @@ final class PlanCommand extends Subcommand {
   @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default) or json.")
   private Format format = Format.text;
 
-  @Option(names = {"-v", "--verbose"}, description = "Show commands in full, as they would be sent.")
+  @Option(names = {"-v",
+      "--verbose"}, description = "Show each server's commands in full, as they would be sent. ≈ marks what may change during the run.")
   private boolean verbose;
 
   @Option(names = "--color", paramLabel = "WHEN", description = "auto (the default), always or never.")

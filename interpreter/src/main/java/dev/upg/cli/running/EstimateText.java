@@ -11,23 +11,31 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** A plan's estimate and what it rests on, for people and for programs. */
-record EstimateText(List<String> lines, Optional<JsonNode> json) {
+/**
+ * A plan's estimate and what it rests on, for people and for programs.
+ *
+ * @param isNews false if no earlier run gives one, which only {@code -v} explains
+ */
+record EstimateText(List<String> lines, Optional<JsonNode> json, boolean isNews) {
   private static final String LABEL = "estimate     ";
   private static final String MORE = " ".repeat(LABEL.length());
 
-  static EstimateText none(String why) {
-    return new EstimateText(List.of(LABEL + why), Optional.empty());
+  static EstimateText unknown(String why) {
+    return new EstimateText(List.of(LABEL + "unknown: " + why), Optional.empty(), true);
+  }
+
+  private static EstimateText none(String why) {
+    return new EstimateText(List.of(LABEL + "none: " + why), Optional.empty(), false);
   }
 
   static EstimateText of(Estimate estimate, RunStore store) {
     if (estimate.time().isEmpty()) {
-      return none("none: " + (estimate.unlike().isEmpty()
+      return none(estimate.unlike().isEmpty()
           ? "no successful run of this playbook " + store.cluster().map(name -> "on cluster " + name)
               .orElse(
                   "on these nodes " + (store.isShared() ? "in the store, without `--cluster`" : "in this directory"))
               + (estimate.isLimited() ? ", among the latest " + Estimate.SEARCHED : "")
-          : "run " + estimate.unlike().getFirst() + " did other work, or was interrupted in it"));
+          : "run " + estimate.unlike().getFirst() + " did other work, or was interrupted in it");
     }
     int count = estimate.samples().size();
     var lines = new ArrayList<>(List.of(LABEL + "about " + rounded(estimate.time().get())
@@ -44,7 +52,7 @@ record EstimateText(List<String> lines, Optional<JsonNode> json) {
           json.withArray("runs").addObject().put("run", sample.run()).put("durationMs", sample.time().toMillis())
               .put("timedNodes", sample.timed()).put("plannedNodes", sample.planned()).putArray("changed")::add);
     }
-    return new EstimateText(lines, Optional.of(json));
+    return new EstimateText(lines, Optional.of(json), true);
   }
 
   /** More digits would claim more than is known. */

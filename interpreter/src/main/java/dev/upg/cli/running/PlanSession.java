@@ -25,7 +25,6 @@ import dev.upg.run.json.DiagnosticJson;
 import dev.upg.run.json.JsonOutput;
 import dev.upg.run.plan.Plan;
 import dev.upg.run.plan.PlanItem;
-import dev.upg.run.plan.PlanItem.Block;
 import dev.upg.run.plan.Planning;
 import dev.upg.run.session.EarlierNotes;
 import dev.upg.run.session.Estimate;
@@ -116,7 +115,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
       if (!signals.attach(run)) {
         return Exit.STOPPED;
       }
-      var foreseen = options.policy().format() == Format.json ? run.execute() : printWhilePlanning(run, bound, target);
+      var foreseen = options.policy().format() == Format.json ? run.execute() : print(run, bound, target);
       environment.activity().show("Estimating the duration");
       Acceptances.unused(bound, findings.path("accepted").findValuesAsString("code"))
           .forEach(unused -> environment.err().println("upg: " + unused));
@@ -131,7 +130,8 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
       if (options.policy().format() == Format.json) {
         printJson(bound, foreseen, findings, estimate.flatMap(EstimateText::json));
       } else {
-        printSummary(bound, foreseen, estimate.map(EstimateText::lines).orElse(List.of()));
+        printSummary(bound, foreseen,
+            estimate.filter(found -> found.isNews() || isVerbose()).map(EstimateText::lines).orElse(List.of()));
       }
       return foreseen.failure().isPresent() ? Exit.PROBLEMS : Exit.FINE;
     } catch (IOException e) {
@@ -141,16 +141,16 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
     }
   }
 
-  private Planning.Result printWhilePlanning(Planning run, Bound bound, RunTarget target) {
+  private Planning.Result print(Planning run, Bound bound, RunTarget target) {
     var text = environment.out();
     text.println(bound.program().title());
     target.practice().ifPresent(text::println);
     text.println();
     text.flush();
-    var printer = new PlanPrinter(text, environment.outScreen(options.policy().colour()),
-        options.policy().verbosity() > 0);
-    var foreseen = run.execute(printer::update);
-    printer.finish(foreseen.plan());
+    var foreseen = run.execute();
+    PlanText.lines(foreseen.plan(), environment.outScreen(options.policy().colour()), isVerbose())
+        .forEach(text::println);
+    text.flush();
     return foreseen;
   }
 
@@ -159,7 +159,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
     var text = environment.out();
     text.println();
     var summary = summary(bound, foreseen);
-    foreseen.failure().ifPresent(failure -> text.println(options.policy().verbosity() > 0
+    foreseen.failure().ifPresent(failure -> text.println(isVerbose()
         ? new Renderer(screen.colour()).render(failure)
         : String.join("\n", CauseText.ofPlan(failure, summary, screen)) + "\n"));
     estimate.forEach(text::println);
@@ -172,22 +172,15 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
   private List<String> summary(Bound bound, Planning.Result foreseen) {
     var plan = foreseen.plan();
     var lines = new ArrayList<String>();
-    var changes = PlanText.changes(plan);
-    lines.add("changes      " + (changes.isEmpty()
-        ? "none"
-        : changes.values().stream().mapToLong(Long::longValue).sum() + ": " + Names.of(changes.entrySet().stream()
-            .map(node -> node.getKey() + " " + node.getValue()).toList())));
-    var loops = plan.all().filter(Block.class::isInstance).map(Block.class::cast).filter(
-        block -> block.kind() == Block.Kind.LOOP && !block.facts().get("nodes").isEmpty()).map(this::batchSize)
-        .distinct().toList();
-    lines.add("batch size   " + (loops.isEmpty() ? "no loop over nodes" : String.join("; ", loops)));
-    if (options.policy().verbosity() > 0) {
-      var longest = WorstCase.of(bound, Natives.all()).whole();
-      lines.add("worst case   " + TimeText.of(longest.fixed()) + " if everything runs to its timeout"
-          + (longest.terms().isEmpty() ? "" : ", plus loops whose length is only known at run time"));
+    if (isVerbose()) {
+      lines.addAll(figures(bound, plan));
+    } else if (foreseen.failure().isEmpty() && PlanText.changes(plan).isEmpty()) {
+      lines.add("changes      none");
     }
     if (plan.all().anyMatch(item -> item.since().isPresent())) {
-      lines.add("≈            current state; may change during the run");
+      lines.add(isVerbose()
+          ? "≈            current state; may change during the run"
+          : "The steps after the first change are planned from the current state, and may differ in the run.");
     }
     if (foreseen.wasStopped()) {
       lines.add("The plan is incomplete. Nothing was changed.");
@@ -197,9 +190,20 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
     return lines;
   }
 
-  private String batchSize(Block loop) {
-    boolean hidesSource = loop.facts().containsKey(Block.LIBRARY) && options.policy().verbosity() == 0;
-    return loop.facts().get("at once") + (hidesSource ? "" : " (" + loop.title() + ")");
+  private static List<String> figures(Bound bound, Plan plan) {
+    var changes = PlanText.changes(plan);
+    var longest = WorstCase.of(bound, Natives.all()).whole();
+    return List.of(
+        "changes      " + (changes.isEmpty()
+            ? "none"
+            : changes.values().stream().mapToLong(Long::longValue).sum() + ": "
+                + Names.of(changes.entrySet().stream().map(node -> node.getKey() + " " + node.getValue()).toList())),
+        "worst case   " + TimeText.of(longest.fixed()) + " if everything runs to its timeout"
+            + (longest.terms().isEmpty() ? "" : ", plus loops whose length is only known at run time"));
+  }
+
+  private boolean isVerbose() {
+    return options.policy().verbosity() > 0;
   }
 
   /** A plan doesn't depend on the store, so its failure is only reported. */
@@ -209,7 +213,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
     try {
       return EstimateText.of(Estimate.of(plan, bound, facts, keeper), keeper);
     } catch (IOException e) {
-      return EstimateText.none("unknown: " + FileErrors.reason(e));
+      return EstimateText.unknown(FileErrors.reason(e));
     }
   }
 

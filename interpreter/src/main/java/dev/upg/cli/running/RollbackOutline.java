@@ -5,7 +5,6 @@ import dev.upg.language.diagnostic.Names;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.event.ClusterStatus;
-import dev.upg.run.history.OpenScope;
 import dev.upg.run.history.WayBack;
 import dev.upg.run.session.VersionHistory.Step;
 import java.util.ArrayList;
@@ -33,7 +32,8 @@ record RollbackOutline(RollbackRequest request, List<Step> steps, List<ClusterSt
     addRow("may be down", byProof.getOrDefault(false, List.of()), lines);
     for (var step : steps) {
       addRow("returns", List.of(request.way(step).text() + ", undoing run " + step.name()), lines);
-      addRow("restores", step.run().scopes().stream().map(OpenScope::brief).toList(), lines);
+      addRow("restores", step.run().scopes().stream().filter(scope -> !scope.restoresNothing())
+          .map(scope -> scope.leaveText().isEmpty() ? scope.brief() : scope.leaveText()).toList(), lines);
       if (step.name().equals(steps.getFirst().name())) {
         addChanges(request.way(step), rollback, lines);
       }

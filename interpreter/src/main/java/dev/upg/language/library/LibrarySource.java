@@ -24,6 +24,11 @@ public final class LibrarySource {
     return place.startsWith(Library.PREFIX);
   }
 
+  /** Whether this is the name of a playbook that comes with upg, such as {@code etcd/upgrade}. */
+  public static boolean isReadyMade(String name) {
+    return name.matches("[\\w-]+/[\\w-]+");
+  }
+
   /** Names changed commands of the library. On the screen, it replaces the notes that quote them. */
   public static Note changedCommands(String titles) {
     return new Note(CHANGED, titles);

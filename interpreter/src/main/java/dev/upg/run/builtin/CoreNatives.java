@@ -138,7 +138,7 @@ final class CoreNatives {
   }
 
   private static Value reportVersion(NativeCall call) {
-    call.versionSeen(call.node(0).name(), call.optional(1).map(Value::show), call.optional(2).map(Value::show));
+    call.versionSeen(call.node(0), call.optional(1).map(Value::show), call.optional(2).map(Value::show));
     return Value.NOTHING;
   }
 }

@@ -22,6 +22,7 @@ public final class Natives {
     FileNatives.addTo(all);
     CertificateNatives.addTo(all);
     NoteNatives.addTo(all);
+    PlanNatives.addTo(all);
     InventoryNatives.addTo(all);
     HttpNatives.addTo(all);
     DolphindbNatives.addTo(all);

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** What an expression needs of whoever interprets statements: a run executes them, a plan lists them. */
-public interface Interpreter {
+public interface Interpreter extends PlanFacts {
   /** @param since the change after which the value is certain; empty when it is now, as always in a run */
   record Traced<T>(T value, Optional<String> since) {}
 
@@ -22,7 +22,7 @@ public interface Interpreter {
   Optional<Value> run(List<Statement> statements, Frame frame);
 
   /** A node's version before or after its upgrade. */
-  void versionSeen(String node, Optional<String> before, Optional<String> after, Site site);
+  void versionSeen(Value.NodeRef node, Optional<String> before, Optional<String> after, Site site);
 
   /** Whether the answers of probes are journaled. */
   default boolean recordsProbes() {

@@ -1,6 +1,7 @@
 package dev.upg.run.eval;
 
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Docs;
 import dev.upg.language.tree.OnResume;
@@ -144,7 +145,7 @@ public final class NativeCall {
   }
 
   /** Reports a node's version, also to whoever resumes the run. */
-  public void versionSeen(String node, Optional<String> before, Optional<String> after) {
+  public void versionSeen(Value.NodeRef node, Optional<String> before, Optional<String> after) {
     frame.context().interpreter().versionSeen(node, before, after, frame);
   }
 
@@ -179,7 +180,7 @@ public final class NativeCall {
     var unit = frame.program().bound().program().unit();
     var typed = unit.span().file().name();
     var readyMade = Stream.concat(Stream.of(typed), Docs.rollback(unit.doc()).stream())
-        .filter(name -> name.matches("[\\w-]+/[\\w-]+")).findFirst();
+        .filter(LibrarySource::isReadyMade).findFirst();
     return readyMade.map(name -> Path.of(name).resolveSibling(job))
         .orElseGet(() -> Path.of(typed).resolveSibling(job + ".upg")).toString();
   }
@@ -361,6 +362,11 @@ public final class NativeCall {
       return output;
     }
     throw new NativeFailure("The output of a command on " + request.node().name() + " is incomplete");
+  }
+
+  /** For what only a plan shows. */
+  public PlanFacts plan() {
+    return frame.context().interpreter();
   }
 
   /** See {@link Interpreter#showDiff}. */

@@ -128,7 +128,8 @@ final class Executor implements Interpreter {
   }
 
   @Override
-  public void versionSeen(String node, Optional<String> before, Optional<String> after, Site site) {
+  public void versionSeen(Value.NodeRef seen, Optional<String> before, Optional<String> after, Site site) {
+    var node = seen.name();
     reporter.report(now -> new RunEvent.VersionSeen(now, node, before, after));
     if (site.position().recorded()) {
       var server = site.reportedServer(node);

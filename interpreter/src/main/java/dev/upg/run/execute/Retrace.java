@@ -365,7 +365,7 @@ final class Retrace implements Interpreter, Effects {
   }
 
   @Override
-  public void versionSeen(String node, Optional<String> before, Optional<String> after, Site site) {}
+  public void versionSeen(Value.NodeRef node, Optional<String> before, Optional<String> after, Site site) {}
 
   @Override
   public Context ahead() {

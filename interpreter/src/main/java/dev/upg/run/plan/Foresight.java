@@ -2,42 +2,29 @@ package dev.upg.run.plan;
 
 import dev.upg.run.eval.Interpreter.Traced;
 import dev.upg.run.journal.Answer;
-import dev.upg.run.plan.PlanItem.Block;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * What a plan has come to: the items so far, and what is known of the values. Whatever is looked at after the first change counts
  * as of now; so does what is computed from it. Of one thread.
  */
 final class Foresight {
-  /** The blocks whose first lines can be shown while the rest is being planned. */
-  private static final Set<Block.Kind> OUTLINE = Set.of(Block.Kind.LOOP, Block.Kind.SCOPE, Block.Kind.GUARD);
-
-  private record Open(Function<List<PlanItem>, PlanItem> block, List<PlanItem> items) {
-    /** A scope has its texts once its {@code enter} is planned. */
-    boolean canBeShown() {
-      return block.apply(List.of()) instanceof Block empty && OUTLINE.contains(empty.kind())
-          && (empty.kind() != Block.Kind.SCOPE || !items.isEmpty());
-    }
-  }
-
-  private final List<PlanItem> top = new ArrayList<>();
-  /** The innermost first. */
-  private final Deque<Open> open = new ArrayDeque<>();
-  private final Consumer<Supplier<Plan>> progress;
+  /** The items so far of each block that is being planned, the innermost first, and last those of the plan. */
+  private final Deque<List<PlanItem>> open = new ArrayDeque<>(List.of(new ArrayList<>()));
+  private final Roster roster = new Roster();
+  private final Set<String> noReturn = new LinkedHashSet<>();
   /** What the library's probes have found since the first change. Thread-safe. */
   private final Map<Object, Answer> answers;
   /** For each evaluation that is under way, the innermost first: the change after which its value is certain. */
@@ -50,19 +37,17 @@ final class Foresight {
   /** The last change that may alter a node's files or rights. The empty key stands for all nodes. */
   private final Map<Optional<String>, String> alterations = new HashMap<>();
 
-  /** @param progress is called whenever the plan's settled beginning has grown, with a way to get that */
-  Foresight(Consumer<Supplier<Plan>> progress) {
-    this(progress, new ConcurrentHashMap<>());
+  Foresight() {
+    this(new ConcurrentHashMap<>());
   }
 
-  private Foresight(Consumer<Supplier<Plan>> progress, Map<Object, Answer> answers) {
-    this.progress = progress;
+  private Foresight(Map<Object, Answer> answers) {
     this.answers = answers;
   }
 
   /** For what is asked ahead: there, too, what is looked at counts as of now. */
   Foresight ahead() {
-    var next = new Foresight(settled -> {}, answers);
+    var next = new Foresight(answers);
     next.staged.addAll(staged);
     next.alterations.putAll(alterations);
     next.lastChange = lastChange;
@@ -72,33 +57,30 @@ final class Foresight {
   /** @param isChosen whether another way would be taken if that turned out to be different */
   private record Way(String since, boolean isChosen) {}
 
-  Plan plan() {
-    var items = List.<PlanItem>of();
-    for (var around : open) {
-      items = List.of(around.block().apply(Stream.concat(around.items().stream(), items.stream()).toList()));
-    }
-    return new Plan(Stream.concat(top.stream(), items.stream()).toList());
+  Plan plan(List<PlannedServer> servers) {
+    return new Plan(open.getLast(), servers, List.copyOf(noReturn));
+  }
+
+  Roster roster() {
+    return roster;
+  }
+
+  /** The messages that announce a point of no return. */
+  Set<String> noReturn() {
+    return noReturn;
   }
 
   void tell(PlanItem item) {
-    (open.isEmpty() ? top : open.peek().items()).add(item);
-    reportProgress();
-  }
-
-  private void reportProgress() {
-    if (open.stream().allMatch(Open::canBeShown)) {
-      progress.accept(this::plan);
-    }
+    open.getFirst().add(item);
   }
 
   /** Whatever is told meanwhile goes into a block. */
   <T> T block(Function<List<PlanItem>, PlanItem> block, Supplier<T> work) {
-    open.push(new Open(block, new ArrayList<>()));
+    open.push(new ArrayList<>());
     try {
-      reportProgress();
       return work.get();
     } finally {
-      var items = open.pop().items();
+      var items = open.pop();
       tell(block.apply(List.copyOf(items)));
     }
   }

@@ -7,10 +7,14 @@ import java.util.stream.Stream;
  * What a run would do.
  *
  * @param items in the order of the run
+ * @param servers in the order of their turns; none if the run would fail
+ * @param noReturn what the library says about the point of no return
  */
-public record Plan(List<PlanItem> items) {
+public record Plan(List<PlanItem> items, List<PlannedServer> servers, List<String> noReturn) {
   public Plan {
     items = List.copyOf(items);
+    servers = List.copyOf(servers);
+    noReturn = List.copyOf(noReturn);
   }
 
   /**

@@ -86,7 +86,9 @@ public sealed interface PlanItem {
       /** What fails unless an earlier change removes its cause. */
       WARNING,
       /** What can't be foretold. */
-      UNKNOWN
+      UNKNOWN,
+      /** For people only: a hook's title, and then the lines of its command. */
+      HOOK
     }
   }
 
@@ -110,6 +112,8 @@ public sealed interface PlanItem {
 
     /** A fact of a block that the library declares. */
     public static final String LIBRARY = "library";
+    /** For people only: a fact of a block whose title is the source of a ready-made playbook. */
+    public static final String READY_MADE = "ready-made";
     /** Facts of a scope: what {@code enter as} and {@code leave as} say. */
     public static final String TEXT = "text";
     public static final String RESTORES = "restores";
@@ -119,6 +123,10 @@ public sealed interface PlanItem {
     public static final String ROLE = "role";
     /** A fact of an {@code ensure} that is expected to hold without its block. */
     public static final String REPAIR = "repair";
+
+    public boolean isRepair() {
+      return facts.containsKey(REPAIR);
+    }
 
     public enum Kind {
       /** A loop over nodes: {@code nodes}, {@code skipped}, {@code batch}. */

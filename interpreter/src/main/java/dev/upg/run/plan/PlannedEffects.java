@@ -59,6 +59,7 @@ record PlannedEffects(RunServices run, Foresight foresight) implements Effects {
       foresight.tell(new PlanItem.Change(node, text, Optional.empty(), Optional.empty(), Optional.empty(),
           effect.timeout(), Optional.empty(), target, foresight.choice()));
     }
+    foresight.roster().changed(effect.node(), meaning);
     if (meaning.takesDown()) {
       site.node().ifPresent(foresight.restarted()::add);
     }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** {@code foreach} in a plan. */
@@ -42,7 +43,7 @@ record PlannedLoops(Foresight foresight) {
     Optional.of(LoopItems.role(loop, frame)).filter(role -> !role.isEmpty())
         .ifPresent(role -> facts.put(Block.ROLE, role));
     int most = chosen.waves().stream().mapToInt(wave -> wave.items().size()).max().orElse(0);
-    facts.put("at once", most + " of " + chosen.all());
+    facts.put("at once", most + " of " + chosen.all().size());
     if (loop.hasSlots() && (most > 1 || chosen.waves().stream().anyMatch(wave -> wave.limit().isPresent()))) {
       facts.put(Block.WAVES, chosen.waves().stream().map(PlannedLoops::text).collect(Collectors.joining("\n")));
     }
@@ -66,7 +67,12 @@ record PlannedLoops(Foresight foresight) {
   }
 
   private Optional<Value> foreseeItems(Foreach loop, Chosen chosen, Frame frame) {
-    var returned = foreseeAll(loop, chosen.ordered(), frame);
+    Supplier<Optional<Value>> work = () -> foreseeAll(loop, chosen, frame);
+    // What a probe or the library leaves out of a loop needn't be left out of the run.
+    var returned = frame.looks() || (frame.isInLibrary() && chosen.items().isEmpty())
+        ? work.get()
+        : foresight.roster().loop(chosen.all().stream().flatMap(item -> serverOf(item).stream()).toList(),
+            LoopItems.role(loop, frame), work);
     if (returned.isEmpty() && !chosen.heldBack().isEmpty()) {
       // No change before it makes room for them.
       var failure = Failure.of(Slots.failure(loop, chosen.heldBack()));
@@ -75,30 +81,44 @@ record PlannedLoops(Foresight foresight) {
     return returned;
   }
 
-  private Optional<Value> foreseeAll(Foreach loop, List<Value> ordered, Frame frame) {
+  private Optional<Value> foreseeAll(Foreach loop, Chosen chosen, Frame frame) {
+    var ordered = chosen.ordered();
     if (LookingParts.usesLambdas(loop.body(), frame.environment())) {
-      return foreseeInOrder(loop, ordered, index -> frame);
+      return foreseeInOrder(loop, chosen, index -> frame);
     }
     try (var ahead = AskedAhead.planned(ordered, (item, at) -> foresee(loop, item, ordered.indexOf(item) + 1, at),
         frame)) {
-      return foreseeInOrder(loop, ordered, ahead::planned);
+      return foreseeInOrder(loop, chosen, ahead::planned);
     }
   }
 
-  private Optional<Value> foreseeInOrder(Foreach loop, List<Value> items, IntFunction<Frame> frames) {
-    for (int i = 0; i < items.size(); i++) {
-      var item = items.get(i);
-      var frame = frames.apply(i);
-      int position = i + 1;
-      var returned = item instanceof Value.NodeRef node
-          ? foresight.block(Block.Kind.NODE, node.name(), Map.of("index", Integer.toString(position)), Optional.empty(),
-              () -> foresee(loop, item, position, frame))
-          : foresee(loop, item, position, frame);
-      if (returned.isPresent()) {
-        return returned;
+  private Optional<Value> foreseeInOrder(Foreach loop, Chosen chosen, IntFunction<Frame> frames) {
+    int index = 0;
+    for (var wave : chosen.waves()) {
+      int number = foresight.roster().nextWave();
+      for (var item : wave.items()) {
+        var returned = foreseeTurn(loop, item, index + 1, number, frames.apply(index));
+        if (returned.isPresent()) {
+          return returned;
+        }
+        index++;
       }
     }
     return Optional.empty();
+  }
+
+  private Optional<Value> foreseeTurn(Foreach loop, Value item, int position, int wave, Frame frame) {
+    Supplier<Optional<Value>> work = () -> item instanceof Value.NodeRef node
+        ? foresight.block(Block.Kind.NODE, node.name(), Map.of("index", Integer.toString(position)), Optional.empty(),
+            () -> foresee(loop, item, position, frame))
+        : foresee(loop, item, position, frame);
+    return serverOf(item).map(node -> foresight.roster().turn(node, wave, work)).orElseGet(work);
+  }
+
+  /** The node that an item is, or the only one that it holds. */
+  private static Optional<Value.NodeRef> serverOf(Value item) {
+    var nodes = item.nodes().stream().filter(Value::isInventoryNode).distinct().toList();
+    return nodes.size() == 1 ? Optional.of(nodes.getFirst()) : Optional.empty();
   }
 
   private static Optional<Value> foresee(Foreach loop, Value item, int position, Frame frame) {
@@ -111,9 +131,10 @@ record PlannedLoops(Foresight foresight) {
   /**
    * What a loop goes through, as far as nothing was done before.
    *
-   * @param all how many there are, without those beyond a limit
+   * @param all also those that it leaves out
    */
-  private record Chosen(List<Value> items, List<String> skipped, int all, boolean isOfNodes, List<Slots.Wave> waves,
+  private record Chosen(List<Value> items, List<String> skipped, List<Value> all, boolean isOfNodes,
+      List<Slots.Wave> waves,
       Map<String, String> heldBack) {
     List<Value> ordered() {
       return waves.stream().flatMap(wave -> wave.items().stream()).toList();
@@ -139,7 +160,7 @@ record PlannedLoops(Foresight foresight) {
     if (loop.hasSlots()) {
       var last = LoopItems.last(loop, items, frame);
       var slots = Slots.of(loop, items, last::contains, down, items.size() + down.size(), false, frame);
-      return new Chosen(items, skipped, all.size(), isOfNodes, slots.waves(down), slots.heldBack(down));
+      return new Chosen(items, skipped, all, isOfNodes, slots.waves(down), slots.heldBack(down));
     }
     var batches = new Batches(loop, items, item -> false, items.size() + down.size(), frame);
     var waves = new ArrayList<Slots.Wave>();
@@ -150,6 +171,6 @@ record PlannedLoops(Foresight foresight) {
       batches.waiting(batch.isEmpty() ? items.size() : 0)
           .forEach(item -> heldBack.put(item.show(), "has no room in a batch while " + names(down) + " may be down"));
     }
-    return new Chosen(items, skipped, all.size(), isOfNodes, waves, heldBack);
+    return new Chosen(items, skipped, all, isOfNodes, waves, heldBack);
   }
 }

@@ -27,6 +27,7 @@ import dev.upg.run.eval.Interpreter;
 import dev.upg.run.eval.NotKnown;
 import dev.upg.run.eval.Polling;
 import dev.upg.run.eval.Program;
+import dev.upg.run.eval.ServerFacts;
 import dev.upg.run.eval.Tries;
 import dev.upg.run.eval.Watch;
 import dev.upg.run.event.Reporter;
@@ -110,6 +111,27 @@ final class Planner implements Interpreter {
   }
 
   @Override
+  public boolean isPlan() {
+    return true;
+  }
+
+  @Override
+  public void showServer(ServerFacts facts) {
+    foresight.roster().describe(facts);
+  }
+
+  @Override
+  public void showHook(String title, String command) {
+    foresight
+        .tell(new Remark(Remark.Kind.HOOK, reporter.hideSecrets(title + "\n" + command.strip()), Optional.empty()));
+  }
+
+  @Override
+  public void showNoReturn(String message) {
+    foresight.noReturn().add(reporter.hideSecrets(message));
+  }
+
+  @Override
   public void refuse(String node, Failure failure) {
     var since = foresight.alteration(node).or(foresight::choice);
     if (since.isEmpty()) {
@@ -133,8 +155,11 @@ final class Planner implements Interpreter {
 
   /** What a plan sees after a change is the version of now, not the one that the node will run then. */
   @Override
-  public void versionSeen(String node, Optional<String> before, Optional<String> after, Site site) {
-    var to = after.filter(version -> foresight.seen().isEmpty()).map(version -> " to " + version).orElse("");
+  public void versionSeen(Value.NodeRef server, Optional<String> before, Optional<String> after, Site site) {
+    var node = server.name();
+    var certain = after.filter(version -> foresight.seen().isEmpty());
+    foresight.roster().versionSeen(server, before, certain);
+    var to = certain.map(version -> " to " + version).orElse("");
     before
         .ifPresent(from -> foresight.tell(new Remark(Remark.Kind.VERSION, node + ": " + from + to, foresight.seen())));
     reporter.report(now -> new RunEvent.VersionSeen(now, node, before, after));
@@ -185,10 +210,14 @@ final class Planner implements Interpreter {
     }
   }
 
-  /** Reports source text. A brief plan has {@code inWords} instead of the library's. */
+  /** Reports source text. A brief plan has {@code inWords} instead of what the user hasn't written. */
   private void quote(Remark.Kind kind, Span source, Optional<String> since, Optional<String> inWords) {
     var text = shown(source);
-    foresight.tell(new Remark(kind, text, since, text, LibrarySource.contains(source) ? inWords : Optional.of(text)));
+    foresight.tell(new Remark(kind, text, since, text, isUsers(source) ? Optional.of(text) : inWords));
+  }
+
+  private static boolean isUsers(Span source) {
+    return !LibrarySource.contains(source) && !LibrarySource.isReadyMade(source.file().name());
   }
 
   private Optional<Value> plan(Statement statement, Frame frame) {
@@ -235,7 +264,9 @@ final class Planner implements Interpreter {
 
   private Optional<Value> remark(Remark.Kind kind, Supplier<String> text) {
     var traced = foresight.traced(() -> reporter.hideSecrets(text.get()));
-    foresight.tell(new Remark(kind, traced.value(), traced.since()));
+    // A point of no return stands before the steps.
+    var brief = Optional.of(traced.value()).filter(message -> !foresight.noReturn().contains(message));
+    foresight.tell(new Remark(kind, traced.value(), traced.since(), traced.value(), brief));
     return Optional.empty();
   }
 
@@ -252,7 +283,7 @@ final class Planner implements Interpreter {
     switch (statement) {
       case Statement.Let let -> frame.environment().unknown(let.name().text(), unknown.since());
       case Statement.Return back -> throw unknown;
-      case Statement.Require require -> check(shown(require.condition().span()), since, frame);
+      case Statement.Require require -> check(shown(require.condition().span()), require.span(), since, frame);
       case Statement.If branch -> bothWays(branch, frame, unknown.since());
       case Foreach loop -> foresight.block(Block.Kind.EACH, loop.variable().text() + " in " + shown(loop.items()
           .span()), origin(frame), since, () -> {
@@ -289,9 +320,10 @@ final class Planner implements Interpreter {
   }
 
   /** The library's own checks say nothing to who reads the playbook. */
-  private void check(String condition, Optional<String> since, Frame frame) {
+  private void check(String condition, Span at, Optional<String> since, Frame frame) {
     if (frame.isInPlaybook()) {
-      foresight.tell(new Remark(Remark.Kind.CHECK, condition, since));
+      foresight.tell(new Remark(Remark.Kind.CHECK, condition, since, condition,
+          Optional.of(condition).filter(any -> isUsers(at))));
     }
   }
 
@@ -335,7 +367,7 @@ final class Planner implements Interpreter {
       if (frame.looks()) {
         throw new NotKnown(holds.since().get());
       }
-      check(otherwise(branch.condition(), holds.value()), holds.since(), frame);
+      check(otherwise(branch.condition(), holds.value()), branch.span(), holds.since(), frame);
       return Optional.empty();
     }
   }
@@ -366,7 +398,12 @@ final class Planner implements Interpreter {
   }
 
   static Map<String, String> origin(Frame frame) {
-    return frame.isInLibrary() ? Map.of(Block.LIBRARY, "true") : Map.of();
+    if (frame.isInLibrary()) {
+      return Map.of(Block.LIBRARY, "true");
+    }
+    return LibrarySource.isReadyMade(frame.module().unit().span().file().name())
+        ? Map.of(Block.READY_MADE, "true")
+        : Map.of();
   }
 
   /** What it repeats is planned only if the run is certain to need it. */

@@ -20,11 +20,11 @@ import dev.upg.run.state.Recording;
 import dev.upg.transport.host.Connector;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Finds out what a run would do, and changes nothing. */
 public final class Planning implements Stoppable {
+  private static final int BRIEF_FOUND = 3;
+
   private final Program program;
   private final RunServices run;
 
@@ -56,7 +56,7 @@ public final class Planning implements Stoppable {
   public List<ListedPorts> listServers() {
     run.stopping().entered(Thread.currentThread(), false);
     try {
-      var top = Globals.firstFrame(Planner.context(program, run, new Foresight(settled -> {})));
+      var top = Globals.firstFrame(Planner.context(program, run, new Foresight()));
       return program.bound().program().groups().values().stream().flatMap(group -> ListedPorts.of(group, top).stream())
           .toList();
     } catch (Failure | Stopped | Unexpected incomplete) {
@@ -68,21 +68,16 @@ public final class Planning implements Stoppable {
   }
 
   public Result execute() {
-    return execute(settled -> {});
-  }
-
-  /** @param progress is called whenever more of the plan is settled, with a way to get all of that during the call */
-  public Result execute(Consumer<Supplier<Plan>> progress) {
-    var foresight = new Foresight(progress);
+    var foresight = new Foresight();
     run.stopping().entered(Thread.currentThread(), false);
     Optional<Diagnostic> failure = Optional.empty();
+    boolean isComplete = false;
     try {
       var top = Globals.firstFrame(Planner.context(program, run, foresight));
-      Discovery.complete(top, Discovery.Mode.PROBE).forEach(found -> foresight.tell(new PlanItem.Remark(
-          PlanItem.Remark.Kind.FOUND, run.reporter().hideSecrets(found.text()), Optional.empty(),
-          run.reporter().hideSecrets(found.withRoles()))));
+      tell(Discovery.complete(top, Discovery.Mode.PROBE), foresight);
       top.run(program.bound().program().unit().statements());
       new DownNodes(top).requireReturned();
+      isComplete = true;
     } catch (Failure failed) {
       failure = Optional.of(failed.diagnostic());
     } catch (Stopped stopped) {
@@ -94,7 +89,21 @@ public final class Planning implements Stoppable {
       run.stopping().left(Thread.currentThread());
       Thread.interrupted();
     }
-    return new Result(foresight.plan(), failure.map(run.reporter()::hideSecrets));
+    var servers = failure.isPresent()
+        ? List.<PlannedServer>of()
+        : foresight.roster().servers(program.bound(), run.ledger()::isGivenUp, isComplete);
+    return new Result(foresight.plan(servers), failure.map(run.reporter()::hideSecrets));
+  }
+
+  /** Beyond a few lines, a brief plan leaves out what a running server has shown for its node alone, such as its address. */
+  private void tell(List<Discovery.Found> discovered, Foresight foresight) {
+    for (var found : discovered) {
+      var shown = run.reporter().hideSecrets(found.withRoles());
+      boolean isBrief = discovered.size() <= BRIEF_FOUND || found.nodes().size() > 1
+          || !found.origin().equals(Discovery.Origin.SERVER);
+      foresight.tell(new PlanItem.Remark(PlanItem.Remark.Kind.FOUND, run.reporter().hideSecrets(found.text()),
+          Optional.empty(), shown, Optional.of(shown).filter(any -> isBrief)));
+    }
   }
 
   @Override

@@ -25,6 +25,9 @@ public final class PlanJson {
 
   public static void add(ArrayNode list, List<PlanItem> items) {
     for (var item : items) {
+      if (item instanceof Remark remark && remark.kind() == Remark.Kind.HOOK) {
+        continue;
+      }
       var json = list.addObject();
       switch (item) {
         case PlanItem.Change change -> change(json, change);
@@ -32,7 +35,9 @@ public final class PlanJson {
         case Remark remark -> json.put("item", "remark").put("kind", word(remark.kind())).put("text", remark.text());
         case Block block -> {
           json.put("item", "block").put("kind", word(block.kind())).put("title", block.title());
-          block.facts().forEach(json.putObject("facts")::put);
+          var facts = json.putObject("facts");
+          block.facts().forEach(facts::put);
+          facts.remove(Block.READY_MADE);
           add(json.putArray("items"), block.items());
         }
       }

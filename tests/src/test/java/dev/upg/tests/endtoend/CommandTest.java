@@ -82,7 +82,7 @@ class CommandTest {
     var upg = new Session(folder).run("plan", PLAYBOOK, "--practice");
     assertEquals(0, upg.code(), upg.seen());
     assertTrue(upg.seen().lines().count() <= 60, upg.seen());
-    assertTrue(upg.seen().contains("replica-2, replica-3, replica-4, replica-5: the same steps as replica-1"),
+    assertTrue(upg.seen().contains("for replica-1, replica-2, replica-3, replica-4, replica-5, one at a time"),
         upg.seen());
     assertTrue(upg.seen().contains("drain: moving primaries away, dropping secondaries"), upg.seen());
   }

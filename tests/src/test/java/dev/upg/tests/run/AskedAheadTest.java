@@ -204,10 +204,11 @@ final class AskedAheadTest {
             changes.add(event);
           }
         });
-    var lines = PlanText.lines(run.execute().plan(), Screen.plain(true), false);
+    var lines = PlanText.lines(run.execute().plan(), Screen.plain(true), true);
     assertEquals(32, crowd.most.get());
     assertEquals(List.of(), changes);
-    assertEquals(40, lines.stream().filter(line -> line.contains("./restart")).count(), () -> String.join("\n", lines));
+    assertEquals(40, lines.stream().filter(line -> line.strip().equals("./restart")).count(),
+        () -> String.join("\n", lines));
   }
 
   /** Else a plan for a thousand nodes would ask a million times. */

@@ -9,7 +9,6 @@ import dev.upg.language.diagnostic.Renderer;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.RunEvent;
-import dev.upg.run.plan.Plan;
 import dev.upg.run.plan.Planning;
 import dev.upg.show.view.PlanText;
 import dev.upg.show.view.Screen;
@@ -57,20 +56,15 @@ final class PlanTest {
             changes.add(event);
           }
         });
-    var beginnings = new ArrayList<Plan>();
-    var foreseen = run.execute(beginning -> beginnings.add(beginning.get()));
+    var foreseen = run.execute();
     assertEquals(List.of(), changes);
-    for (boolean whole : List.of(false, true)) {
-      var all = PlanText.lines(foreseen.plan(), Screen.plain(true), whole);
-      for (var beginning : beginnings) {
-        var first = PlanText.firstLines(beginning, Screen.plain(true), whole);
-        assertEquals(all.subList(0, first.size()), first, "a line that was printed early has changed");
-      }
-    }
     if (foreseen.failure().isEmpty() && file.startsWith(FOLDER)) {
       assertEquals(HandClock.START, clock.now(), "a plan waits only for a preflight");
     }
     var lines = new ArrayList<>(PlanText.lines(foreseen.plan(), Screen.plain(true), false));
+    // Only `-v` says what is uncertain.
+    PlanText.lines(foreseen.plan(), Screen.plain(true), true).stream().filter(line -> line.contains("≈"))
+        .forEach(line -> lines.add("-v: " + line.strip()));
     foreseen.failure().ifPresent(failure -> lines.add(new Renderer(false).render(failure)));
     return String.join("\n", lines) + "\n";
   }
