@@ -156,10 +156,10 @@ class TextViewTest {
   }
 
   @Test
-  void aLineIsCutAfterAWord() {
-    show(List.of(new RunEvent.Said(Recorded.at(0), Optional.empty(), "the balancer is still switched off")),
+  void aLongLineContinuesBelowAndKeepsACommandWhole() {
+    show(List.of(new RunEvent.Said(Recorded.at(0), Optional.empty(), "the balancer is still off: run `upg abort -v`")),
         terminal(40), 0);
-    assertTrue(escaped().contains("the balancer is still …"), escaped());
+    assertTrue(escaped().contains("the balancer is still off:\n            run `upg abort -v`\n"), escaped());
   }
 
   @Test
