@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +27,8 @@ public record Cause(String code, String title, List<Note> facts) {
   /** The fact for the screen that names the node, the step and the place in the user's files. */
   public static final String WHERE = "where";
   private static final String LIBRARY = "library";
+  /** A place ends with the playbook's call. A ready-made playbook is named as it is typed, without an extension. */
+  private static final Pattern IN_OWN_FILE = Pattern.compile("\\.\\w+:\\d+:\\d+$");
   private static final Set<String> ADVICE = Set.of("help", "more");
   /** Their label says only that a condition is false. */
   private static final Set<Code> OF_CONDITION = Set.of(Code.NOT_MET, Code.GUARD_BROKEN);
@@ -108,7 +111,7 @@ public record Cause(String code, String title, List<Note> facts) {
       case "written in" -> !LibrarySource.contains(fact.text());
       default -> true;
     }).map(this::withoutScript).collect(Collectors.toCollection(ArrayList::new));
-    var place = fact("at").filter(at -> !isOfLibrary() && !LibrarySource.contains(at));
+    var place = fact("at").filter(at -> !LibrarySource.contains(at) && IN_OWN_FILE.matcher(at).find());
     var where = Stream.of(fact("node"), fact("step").map(step -> "step `" + step + "`"), place)
         .flatMap(Optional::stream)
         .collect(Collectors.joining(", "));

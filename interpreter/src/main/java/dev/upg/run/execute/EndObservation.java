@@ -60,9 +60,10 @@ final class EndObservation {
       // A server that dies after its own check needn't be noticed by those of the nodes behind it.
       check.reportFailing(gates.heldBefore(run.clock().now().minus(JUST_NOW)));
     } else if (cause.isPresent() && !failure.isRefused()) {
-      // An operator who has interrupted the run is not kept waiting for more probes.
+      // An operator who has interrupted the run waits for more probes only if that has left a server down.
       if (!hasFailed) {
-        check.checkCluster(gates, program.bound(), FinalRecoveries.NONE, List.of(), List.of());
+        check.checkCluster(gates, program.bound(), FinalRecoveries.NONE, List.of(),
+            run.ledger().state().isAnyDown() ? servingProbes() : List.of());
       } else {
         check.checkCluster(gates, program.bound(), FinalRecoveries.of(run, gates), gates.downProbes().stoppedProbes(),
             servingProbes());
