@@ -117,7 +117,7 @@ final class AcceptedChangesTest extends CommandsInFolder {
     var resumed = run("resume", "--accept-changes");
     assertEquals(Exit.STOPPED, resumed.code());
     assertTrue(
-        resumed.out().contains("Still set, but removed from the playbook: drained(node) (on web-1, weight was 100)\n"),
+        resumed.out().contains("Still set, but removed from the playbook: web-1: drained(node); weight was 100\n"),
         resumed.out());
     write("b.upg", playbook);
     assertEquals(Exit.FINE, run("abort", "--accept-changes").code());

@@ -282,7 +282,7 @@ final class DrainedServersTest extends ServersInFolders {
     write("a/stuck", "");
     var resumed = run("resume");
     assertEquals(Exit.STOPPED, resumed.code(), resumed.toString());
-    assertTrue(resumed.out().contains("still set    drained(node) (on a, weight was 100)"), resumed.out());
+    assertTrue(resumed.out().contains("still set    a: drained(node); weight was 100"), resumed.out());
     assertEquals(Exit.FINE, run("abort").code());
     assertEquals("100 100", read("a/weight") + " " + read("b/weight"));
   }

@@ -95,7 +95,7 @@ final class HarmfulScopesTest extends CommandsInFolder {
     var result = operator("y").run("run", "a.upg", "-i", "hosts.ini");
     assertFalse(result.out().contains("failed") || result.out().contains("✗"), result.out());
     assertEnds(result, Exit.FINE,
-        "Still set while upg waits: alerts off");
+        "still set    alerts off");
     assertEquals("quiet fence move open (y) fence moved open loud", changes());
   }
 

@@ -82,7 +82,7 @@ class LastScreenTest extends CommandsInFolder {
     var out = play(terminal(), INSTALL);
     var texts = List.of("failed[UPG9001]: A command failed on `kv-2`", "exit status 7",
         "kv-2 has no space left on device", "kv-2: may be down", "kv-3: not touched", "continue upg resume",
-        "restore upg abort", "see run.log for the rest of: stderr");
+        "abandon upg abort", "see run.log for the rest of: stderr");
     for (var text : List.of(out, terminal().run("show").out())) {
       assertShows(text, texts.toArray(String[]::new));
     }
@@ -147,7 +147,7 @@ class LastScreenTest extends CommandsInFolder {
             foreach node in kv { with drained(node) { remote node timeout 10s "true" } }
             """);
     for (var text : List.of(out, terminal().run("show").out())) {
-      assertShows(text, "still set drained(node) (on kv-1, weight was 100, old values in the report)",
+      assertShows(text, "still set kv-1: drained(node); weight was 100; old values in the report",
           "the balancer refused", "upg abort");
     }
     assertTrue(run("show", "--format", "json").out().contains("partition-299, partition-300"));
@@ -165,7 +165,7 @@ class LastScreenTest extends CommandsInFolder {
         foreach node in kv { with drained(node) { remote node timeout 10s "true" } }
         """);
     for (var text : List.of(out, terminal().run("show").out(), terminal().run("abort").out())) {
-      assertShows(text, "still set weight 0 (on kv-1, restore the weight to 100)");
+      assertShows(text, "still set kv-1: weight 0; restore the weight to 100");
     }
     write("fixed", "");
     assertShows(terminal().run("abort").out(), "settings restored the weight to 100");

@@ -28,7 +28,7 @@ public final class ScreenRule {
   private static final Pattern LIVE_LINES = Pattern.compile("(?m)^.*\u001b\\[K\n?|\r|\u001b\\[[0-9;]*[A-Za-z]");
   private static final Pattern CAUSE = Pattern.compile("(failed|waiting)\\[UPG");
   private static final Pattern COMMAND = Pattern
-      .compile("(note|now|continue|or|rollback|restore|changes|batch size)?  |The run would fail|retry[, ]");
+      .compile("(note|now|continue|or|rollback|abandon|changes|batch size)?  |The run would fail|retry[, ]");
   private static final Pattern CHECK = Pattern.compile("^health check |check still fails|^Override | guard ");
   private static final Pattern FRAME = Pattern.compile("stdlib/\\S+\\.upg:\\d");
   /** A call of a private function, or a quoted condition. */

@@ -163,7 +163,7 @@ final class SharedHostTest extends CommandsInFolder {
   @Test
   void aHostWithOneServerDoesNotNameIt() throws IOException {
     write("kv.bad", "");
-    assertEnds(runTurn("replace(kv)"), 3, "m1: was 3.4, may be down");
+    assertEnds(runTurn("replace(kv)"), 3, "m1: may be down (was 3.4)");
   }
 
   @Test

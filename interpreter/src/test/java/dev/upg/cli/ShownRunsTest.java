@@ -68,7 +68,7 @@ final class ShownRunsTest extends CommandsInFolder {
     var run = run("run", "a.upg", "-i", "hosts.ini", "--set", "folder=" + folder, "--set", "token=open-sesame");
     assertEquals(Exit.STOPPED, run.code(), run.toString());
     assertTrue(run.out().contains("continue     upg resume --set-file FILE   after fixing the cause"), run.out());
-    assertTrue(run.out().contains("drained(node) (on web-2, before was 100): "), run.out());
+    assertTrue(run.out().contains("web-2: drained(node); before was 100: "), run.out());
     show("show");
     show("runs", "--prune", "0");
     assertFalse(Files.readString(onlyRun().journal()).contains("sesame"));

@@ -134,7 +134,7 @@ final class UpAgainTest {
         action send(n: Server) { <unpack> }
         save(kv[1])
         foreach n in kv { report.version(n, from: version("1.0")); send(n); require fine(n); fail "x" }""");
-    assertEnds(result, 3, "a: 1.0, prepared only", "b: prepared only");
+    assertEnds(result, 3, "a: 1.0, not restarted", "b: not restarted");
     assertFalse(result.seen().contains("upg rollback"), result.seen());
   }
 

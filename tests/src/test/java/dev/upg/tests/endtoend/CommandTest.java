@@ -108,7 +108,7 @@ class CommandTest {
         require replica.is_empty() else "down: start it, then run `upg resume`"
         """);
     var out = new Session(folder).answering("stop").run("run", "a.upg", "--practice").seen();
-    assertTrue(out.contains("restore settings and stop; a practice run can't be resumed"), out);
+    assertTrue(out.contains("end the practice run"), out);
     for (var text : List.of(out, new Session(folder).run("show").out())) {
       assertTrue(text.contains("`upg resume` and `upg abort` don't apply to a practice run"), text);
     }

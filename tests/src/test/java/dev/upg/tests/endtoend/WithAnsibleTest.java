@@ -102,7 +102,7 @@ final class WithAnsibleTest {
         "- shell: cp -P --remove-destination $(find {{ playbook_dir }}/releases/{{ etcd_version }} -name etcd -o -name etcdctl) {{ home }}\n");
     shell(0, "mkdir -p releases/3.4.23 && cp -P " + cluster.homes().get("etcd-1") + "/etcd* releases/3.4.23");
 
-    shell(3, block(heading, "sh").strip() + " --limit etcd-1", "failed=1", "etcd-1: was 3.4.23, down");
+    shell(3, block(heading, "sh").strip() + " --limit etcd-1", "failed=1", "etcd-1: down");
 
     shell(0, "mkdir releases/3.5.16 && tar -C releases/3.5.16 -xf " + cluster.parameters().get("archive"));
     shell(0, "upg resume");

@@ -134,7 +134,7 @@ class HooksTest extends ToyJobs {
 
   private void failToStart() throws IOException {
     write("a/broken-2.0", "");
-    assertEnds(upgrade(INSTALL, on("a", DRAIN, ENABLE)), FAILED, "still set", "the hooks of a");
+    assertEnds(upgrade(INSTALL, on("a", DRAIN, ENABLE)), FAILED, "still set    a: hook ");
     assertEquals("drain-a stop-a", events());
   }
 }

@@ -88,7 +88,7 @@ class RollingTest extends ToyServers {
   void noServerStopsWhileAnotherIsDown() throws IOException {
     var result = upgrade(INSTALL + "; rm -f ../c/running", "--set", "heal_timeout=3s");
     assertEnds(result, FAILED, "health check FAILS: toy.problems(…): c is silent",
-        "b: was 1.0, responding but not verified");
+        "b: responding but not verified");
     assertEquals("( stop-b start-b )", events());
   }
 
@@ -139,7 +139,7 @@ class RollingTest extends ToyServers {
   @Test
   void aRefusedHandOverLeavesTheLeaderUp() throws IOException {
     editModule("rm -f ../leader", "./refuse");
-    assertEnds(upgrade(INSTALL, "--limit", "a,b"), FAILED, "a: 1.0, prepared only", "health check passes",
+    assertEnds(upgrade(INSTALL, "--limit", "a,b"), FAILED, "a: 1.0, not restarted", "health check passes",
         "returns b to 1.0");
   }
 
