@@ -39,7 +39,7 @@ final class SecondAttemptTest extends CommandsInFolder {
     write("NEW-a-kv-2", "typo");
     write("NEW-b-kv-2", "typo");
     var screens = run("resume", "--edited", "skip").seen() + run("show").seen();
-    assertEquals(2, count(screens, "kv-1, kv-2 ran library commands before"), screens);
+    assertEquals(2, count(screens, "what completed on kv-1, kv-2 before"), screens);
     assertFalse(screens.contains("cat >"), screens);
     assertEnds(run("show", "--format", "json"), Exit.FINE, "cat >");
   }

@@ -6,11 +6,12 @@ import dev.upg.language.diagnostic.Names;
 import dev.upg.language.value.Value;
 import dev.upg.run.builtin.LocalFiles;
 import dev.upg.run.event.Cause;
-import dev.upg.run.event.ClusterStatus.Option;
+import dev.upg.run.event.ClusterStatus.Command;
 import dev.upg.run.execute.FailurePolicy;
 import dev.upg.run.execute.StoppedServer;
 import dev.upg.run.history.WayBack;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -132,10 +133,14 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, BiConsumer<
       return "end the practice run";
     }
     var down = matter.status().mayBeDown();
-    var resume = "upg resume" + matter.resumeOptions()
-        + matter.option().filter(Option::isNeeded).map(option -> " " + option.text()).orElse("");
+    var first = resumes(matter).getFirst();
     return (down.isEmpty() ? "stop the run" : "stop the run without starting " + Cells.oneLine(Names.of(down))) + "; `"
-        + resume + "` continues it";
+        + first.text() + "` continues it" + (first.remark().isEmpty() ? "" : " (" + first.remark() + ")");
+  }
+
+  /** What continues the run after a stop, the best first. */
+  private static List<Command> resumes(Matter matter) {
+    return Command.toResume("upg resume" + matter.resumeOptions(), "", matter.options());
   }
 
   /** Where a shell can be opened. The first is the default. */
@@ -149,9 +154,10 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, BiConsumer<
     int column = menu.keySet().stream().mapToInt(String::length).max().orElse(0) + 2;
     menu.forEach((word, effect) -> row.accept("  " + Cells.pad(word, column), effect));
     var indent = " ".repeat(column + 2);
-    var choice = matter.option().filter(option -> !option.isNeeded() && !shell.practice());
-    choice.ifPresent(option -> row.accept(indent,
-        "or `upg resume" + matter.resumeOptions() + " " + option.text() + "`: " + option.remark()));
+    // A resume without an option does no more than a retry.
+    resumes(matter).stream().skip(1)
+        .filter(other -> !shell.practice() && !other.text().equals("upg resume" + matter.resumeOptions()))
+        .forEach(other -> row.accept(indent, "or `" + other.text() + "`: " + other.remark()));
     if (hasAdviceForTheShell(matter.failure())) {
       row.accept(indent, "to use a command or an option of the message above, stop first");
     }

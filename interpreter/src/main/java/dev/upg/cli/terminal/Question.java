@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Asks the person at the terminal; anything but yes is no.
+ * Asks the person at the terminal; anything but yes is no, and so is the end of the input.
  *
  * @param yes every answer is yes
  * @param person empty when nobody is there
@@ -27,6 +27,15 @@ public record Question(boolean yes, Optional<TypedLine> person, List<String> app
 
   @Override
   public boolean confirm(String question) throws CannotAsk, InterruptedException {
+    return ask(question, "[y/N]", "y|yes");
+  }
+
+  @Override
+  public boolean offer(String question) throws CannotAsk, InterruptedException {
+    return ask(question, "[Y/n]", "|y|yes");
+  }
+
+  private boolean ask(String question, String choices, String agreement) throws CannotAsk, InterruptedException {
     if (yes) {
       return true;
     }
@@ -34,7 +43,8 @@ public record Question(boolean yes, Optional<TypedLine> person, List<String> app
     if (person.isEmpty()) {
       throw new CannotAsk("can't prompt: stdin is not a terminal");
     }
-    return person.get().ask(question + " [y/N] ").orElse("").strip().toLowerCase(Locale.ROOT).matches("y|yes");
+    return person.get().ask(question + " " + choices + " ")
+        .filter(answer -> answer.strip().toLowerCase(Locale.ROOT).matches(agreement)).isPresent();
   }
 
   @Override

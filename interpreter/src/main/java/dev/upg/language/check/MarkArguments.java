@@ -2,6 +2,7 @@ package dev.upg.language.check;
 
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.tree.Declaration;
+import dev.upg.language.type.Effect;
 import dev.upg.language.type.Signature;
 import dev.upg.language.type.Type.NodeWith;
 import dev.upg.language.type.Type.RecordOf;
@@ -9,6 +10,7 @@ import dev.upg.language.type.Type.Simple;
 import dev.upg.language.value.Quantities;
 import dev.upg.language.value.Version;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
 record MarkArguments(CheckedFunction function, Marks written) {
   private static final int MANY = Integer.MAX_VALUE;
 
-  private enum Type { NODE, FUNCTION, MEMBER, CHECK, CONDITION, STEP, NEED, DURATION, PARAMETER, FIELD, VERSION, TEXT }
+  private enum Type { NODE, FUNCTION, MEMBER, CHECK, CONDITION, REMEDIES, STEP, NEED, DURATION, PARAMETER, FIELD, VERSION, TEXT }
 
   /** @param rest the type of every argument after the first */
   private record Form(String usage, int least, int most, Type first, Type rest) {}
@@ -32,6 +34,7 @@ record MarkArguments(CheckedFunction function, Marks written) {
         new Form("", 0, 0, Type.TEXT, Type.TEXT);
       case INTERLOCK -> new Form(" [PROBE[, PROBE]]", 0, 2, Type.CHECK, Type.CHECK);
       case RESUMABLE -> new Form(" PROBE", 1, 1, Type.CONDITION, Type.CONDITION);
+      case REMEDIES -> new Form(" PROBE", 1, 1, Type.REMEDIES, Type.REMEDIES);
       case ROLLBACK -> new Form(" PLAYBOOK", 0, MANY, Type.TEXT, Type.TEXT);
       case GATE -> new Form(" [node]", 0, 1, Type.NODE, Type.NODE);
       case COVERS -> new Form(" PARAMETER[.FIELD], …", 1, MANY, Type.FIELD, Type.FIELD);
@@ -79,9 +82,11 @@ record MarkArguments(CheckedFunction function, Marks written) {
           "needs a scope without `leave on failure skip`");
       case RESUMABLE -> unless(function.signature().kind() == Signature.Kind.ACTION
           && function.signature().result() == Simple.NOTHING, "needs an action without a result");
+      case REMEDIES -> unless(function.declaration() instanceof Declaration.Function declared
+          && declared.body().isPresent() && function.signature().kind().effect() != Effect.PURE, "needs an action or a probe");
       case CURRENT -> unless(function.declaration() instanceof Declaration.Scope, "needs a scope");
-      case STATUS -> unless(isProbeWithResultOf("Status"), "needs a probe that returns a `report.Status`");
-      case STOPPED -> unless(isProbeWithResultOf("unhealthy"), "needs a probe that returns a `list<report.Finding>`");
+      case STATUS -> unless(isProbeWithResultOf(function, "Status"), "needs a probe that returns a `report.Status`");
+      case STOPPED -> unless(isProbeWithResultOf(function, "unhealthy"), "needs a probe that returns a `list<report.Finding>`");
       case DOWN -> unless(function.signature().kind() == Signature.Kind.PROBE
           && function.declaration() instanceof Declaration.Function declared && declared.body().isPresent()
           && function.signature().result() == Simple.BOOL
@@ -94,7 +99,7 @@ record MarkArguments(CheckedFunction function, Marks written) {
   }
 
   /** Whether it is a probe with a body, and returns the same type as this function of module {@code report}. */
-  private boolean isProbeWithResultOf(String name) {
+  private static boolean isProbeWithResultOf(CheckedFunction function, String name) {
     return function.signature().kind() == Signature.Kind.PROBE
         && function.declaration() instanceof Declaration.Function declared && declared.body().isPresent()
         && function.module().uses().values().stream().filter(used -> used.isLibrary() && used.name().equals("report"))
@@ -117,10 +122,12 @@ record MarkArguments(CheckedFunction function, Marks written) {
       case NEED -> Mark.Step.named(word).isPresent() ? Optional.empty() : problem(Type.FUNCTION, word);
       case MEMBER -> among(function.module().functions().values().stream().filter(CheckedFunction::isMember)
           .map(member -> member.signature().name()), word, "not a function among the members of this interface");
-      case CHECK -> among(probesReturning(Simple.NOTHING), word,
+      case CHECK -> among(probes(returning(Simple.NOTHING)), word,
           "expected a probe of this module with the same parameters and no result");
-      case CONDITION -> among(probesReturning(Simple.BOOL), word,
+      case CONDITION -> among(probes(returning(Simple.BOOL)), word,
           "expected a probe of this module with the same parameters that returns a `bool`");
+      case REMEDIES -> among(probes(probe -> isProbeWithResultOf(probe, "after_correcting")), word,
+          "expected a probe of this module with the same parameters that returns a `list<report.Remedy>`");
       case FUNCTION -> among(Stream.concat(Stream.of(function.module()), function.module().uses().values().stream())
           .flatMap(module -> Stream.concat(module.functions().keySet().stream(), module.exports().keySet().stream())),
           word,
@@ -129,11 +136,15 @@ record MarkArguments(CheckedFunction function, Marks written) {
   }
 
   /** The module's probes with the function's parameters. */
-  private Stream<String> probesReturning(Simple result) {
-    return function.module().functions().values().stream().map(CheckedFunction::signature)
-        .filter(other -> other.kind() == Signature.Kind.PROBE && other.result() == result
+  private Stream<String> probes(Predicate<CheckedFunction> hasResult) {
+    return function.module().functions().values().stream().filter(hasResult).map(CheckedFunction::signature)
+        .filter(other -> other.kind() == Signature.Kind.PROBE
             && other.parameters().equals(function.signature().parameters()))
         .map(Signature::name);
+  }
+
+  private static Predicate<CheckedFunction> returning(Simple result) {
+    return other -> other.signature().result() == result;
   }
 
   private Stream<String> coverable() {

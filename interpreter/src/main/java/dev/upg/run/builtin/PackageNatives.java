@@ -34,6 +34,7 @@ final class PackageNatives {
     natives.put("package.entries",
         call -> listing(call).map(ArchiveListing::topLevel).<Value>map(Value.Items::ofTexts).orElse(Value.NONE));
     natives.put("service._local_matches", PackageNatives::matches);
+    natives.put("service._blamed_line", BlamedLine::find);
     natives.put("package.upload", PackageNatives::upload);
     natives.put("package._upload", PackageNatives::upload);
     natives.put("pegasus_server._upload", PackageNatives::upload);

@@ -33,6 +33,7 @@ public final class Failure extends RuntimeException {
   private final AtomicBoolean reported;
   /** The failures that its diagnostic names beside its own reason, or instead of one. */
   private final transient List<Failure> parts;
+  private final transient List<ClusterStatus.Option> remedies;
 
   private sealed interface Kind {
     record Ordinary() implements Kind {}
@@ -60,11 +61,11 @@ public final class Failure extends RuntimeException {
 
   private Failure(Diagnostic diagnostic, List<Span> calls, Kind kind) {
     // A guard reports its breach when it finds it.
-    this(diagnostic, calls, kind, false, false, new AtomicBoolean(kind instanceof Kind.Guard), List.of());
+    this(diagnostic, calls, kind, false, false, new AtomicBoolean(kind instanceof Kind.Guard), List.of(), List.of());
   }
 
   private Failure(Diagnostic diagnostic, List<Span> calls, Kind kind, boolean decided, boolean judged,
-      AtomicBoolean reported, List<Failure> parts) {
+      AtomicBoolean reported, List<Failure> parts, List<ClusterStatus.Option> remedies) {
     super(diagnostic.title(), null, false, false);
     this.diagnostic = diagnostic;
     this.calls = calls;
@@ -73,6 +74,7 @@ public final class Failure extends RuntimeException {
     this.judged = judged;
     this.reported = reported;
     this.parts = parts;
+    this.remedies = remedies;
   }
 
   public static Failure of(Diagnostic diagnostic) {
@@ -139,13 +141,29 @@ public final class Failure extends RuntimeException {
 
   /** The same, with the option of {@code upg resume} that leads past it. */
   public Failure resumable(ClusterStatus.Option option) {
-    return new Failure(diagnostic, calls, new Kind.Resumable(option), decided, judged, reported, parts);
+    return new Failure(diagnostic, calls, new Kind.Resumable(option), decided, judged, reported, parts, remedies);
+  }
+
+  /** The same, with what a {@code @remedies} probe has returned for it. */
+  public Failure withRemedies(List<ClusterStatus.Option> options) {
+    return new Failure(diagnostic, calls, kind, decided, judged, reported, parts, options);
+  }
+
+  /** The best comes first. */
+  public List<ClusterStatus.Option> remedies() {
+    return remedies;
+  }
+
+  /** All options that lead past it. One that a resume can't do without replaces the remedies. */
+  public List<ClusterStatus.Option> options() {
+    return resumeOption().filter(ClusterStatus.Option::isNeeded).map(List::of)
+        .orElseGet(() -> Stream.concat(remedies.stream(), resumeOption().stream()).toList());
   }
 
   /** The same, as the result of the interlock that was called at this place. A failure with a handling of its own keeps that. */
   public Failure ofLastCheck(Place call) {
     return kind instanceof Kind.Ordinary || kind instanceof Kind.Exited
-        ? new Failure(diagnostic, calls, new Kind.LastCheck(call), decided, judged, reported, parts)
+        ? new Failure(diagnostic, calls, new Kind.LastCheck(call), decided, judged, reported, parts, remedies)
         : this;
   }
 
@@ -188,7 +206,7 @@ public final class Failure extends RuntimeException {
 
   /** The same: a person has said that it ends the run, or has caused it. */
   public Failure decided() {
-    return new Failure(diagnostic, calls, kind, true, judged, reported, parts);
+    return new Failure(diagnostic, calls, kind, true, judged, reported, parts, remedies);
   }
 
   public boolean isDecided() {
@@ -197,7 +215,7 @@ public final class Failure extends RuntimeException {
 
   /** The same: what it says of the changes before it was looked into. */
   public Failure judged(Diagnostic told) {
-    return new Failure(told, calls, kind, decided, true, reported, parts);
+    return new Failure(told, calls, kind, decided, true, reported, parts, remedies);
   }
 
   /** Whether a value or a state was found wanting, not a command or a connection. */
@@ -207,29 +225,29 @@ public final class Failure extends RuntimeException {
 
   /** The same, told from where it was found: the calls on the way to where it was met say nothing about it. */
   public Failure withoutCalls() {
-    return new Failure(diagnostic, List.of(), kind, decided, judged, reported, parts);
+    return new Failure(diagnostic, List.of(), kind, decided, judged, reported, parts, remedies);
   }
 
   /** The same, met inside a function called at {@code call}. */
   public Failure calledAt(Span call) {
     var longer = new ArrayList<>(calls);
     longer.add(call);
-    return new Failure(diagnostic, longer, kind, decided, judged, reported, parts);
+    return new Failure(diagnostic, longer, kind, decided, judged, reported, parts, remedies);
   }
 
   public Failure with(Diagnostic better) {
-    return new Failure(better, calls, kind, decided, judged, reported, parts);
+    return new Failure(better, calls, kind, decided, judged, reported, parts, remedies);
   }
 
   /** The same, with another failure that happened beside it or while it was handled. */
   public Failure beside(Failure other, Note note) {
     return new Failure(diagnostic.with(note), calls, kind, decided, judged, reported,
-        Stream.concat(parts.stream(), Stream.of(other)).toList());
+        Stream.concat(parts.stream(), Stream.of(other)).toList(), remedies);
   }
 
   /** A failure that only sums up others. */
   public static Failure ofAll(Diagnostic diagnostic, List<Failure> parts) {
-    return new Failure(diagnostic, List.of(), new Kind.Ordinary(), false, false, new AtomicBoolean(true), parts);
+    return new Failure(diagnostic, List.of(), new Kind.Ordinary(), false, false, new AtomicBoolean(true), parts, List.of());
   }
 
   /** Call this when an event has shown the whole diagnostic, so that {@link #reportBeforeRestoring} doesn't repeat it. */

@@ -175,6 +175,12 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     }
   }
 
+  /** Of the library's commands, only a stop or a start is news when it is repeated. */
+  private static boolean isWorthTelling(Entry.Intent change) {
+    return !LibrarySource.contains(change.where()) || change.meaning().takesDown()
+        || change.meaning().kind() == ChangeMeaning.Kind.STARTS;
+  }
+
   /**
    * The intent is on the disk when this returns.
    *
@@ -184,7 +190,7 @@ public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> befor
     requireJournal(site, at);
     run.ledger().keep(now -> {
       var entry = intent.apply(now);
-      if (run.ledger().verdicts().takeRepeat(entry.key())) {
+      if (run.ledger().verdicts().takeRepeat(entry.key()) && isWorthTelling(entry)) {
         run.reporter().report(then -> new RunEvent.Said(then, site.node(), "Repeating: " + entry.title()));
       }
       return entry;

@@ -183,7 +183,7 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
     /** This command with the option that it needs, if any, and then with each option that is a choice. */
     public List<Command> with(List<Option> options) {
       BiFunction<String, Option, Command> adding = (title, option) -> new Command(title,
-          text + (equals(AGAIN) ? " with " : " ") + option.text(), option.remark());
+          option.text().isEmpty() ? text : text + (equals(AGAIN) ? " with " : " ") + option.text(), option.remark());
       return Stream.concat(
           Stream.of(options.stream().filter(Option::isNeeded).findFirst().map(option -> adding.apply(purpose, option))
               .orElse(this)),
@@ -204,7 +204,7 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
     public static List<Command> toContinue(String resume, String remark, Optional<Command> rollback, String abort,
         List<Option> options, ClusterStatus status) {
       return Stream.of(toResume(resume, remark, options).stream(), rollback.stream(),
-          Stream.of(abort(abort, abortRemark(status))),
+          Stream.of(abort(abort + Option.neededBy("abort", options), abortRemark(status))),
           options.stream().flatMap(option -> option.toFallBack(abort))).flatMap(some -> some).toList();
     }
 
@@ -219,11 +219,17 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
   /**
    * An option that leads past the failure that ended a run.
    *
-   * @param isNeeded whether the command would fail the same way without it
+   * @param text empty for the command as it is, after an option that is needed
+   * @param isNeeded whether the command would fail the same way without it, or probably would
    * @param fallback if it is no option of a resume: the command that follows the abort. Both take the option
+   * @param alsoFor the other commands that need it: {@code rollback}, {@code abort}
    */
   public record Option(String text, String remark, boolean isNeeded,
-      Optional<String> fallback) {
+      Optional<String> fallback, @JsonField(written = Written.IF_SET) List<String> alsoFor) {
+    public Option(String text, String remark, boolean isNeeded, Optional<String> fallback) {
+      this(text, remark, isNeeded, fallback, List.of());
+    }
+
     public Option(String text, String remark, boolean isNeeded) {
       this(text, remark, isNeeded, Optional.empty());
     }
@@ -240,6 +246,12 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
       return waitingFor.map(
           confirm -> List.of(new Option("--approve " + ShellQuote.word(confirm), "answers yes to this question", true)))
           .orElse(others);
+    }
+
+    /** What to add to a command other than a resume, with a leading space; may be empty. */
+    public static String neededBy(String command, List<Option> options) {
+      return options.stream().filter(option -> option.isNeeded && option.alsoFor.contains(command)).findFirst()
+          .map(option -> " " + option.text).orElse("");
     }
 
     public static Option givingUp(String node, Optional<String> fallback) {

@@ -10,6 +10,11 @@ public interface Confirmation {
    */
   boolean confirm(String question) throws CannotAsk, InterruptedException;
 
+  /** The same for a question where Enter means yes, because no does more harm. */
+  default boolean offer(String question) throws CannotAsk, InterruptedException {
+    return confirm(question);
+  }
+
   /** Whether the operator has approved this one {@code confirm} in advance. */
   default boolean isApproved(String id) {
     return false;

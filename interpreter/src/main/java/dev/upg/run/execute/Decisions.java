@@ -144,7 +144,7 @@ final class Decisions {
     var matter = new FailurePolicy.Matter(offer.map(one -> one.removeFrom(diagnostic)).orElse(diagnostic), known,
         canSkip(statement, frame, failure),
         isLost && !needsFallback, offer.filter(Offer::isEnough).map(Offer::codes).orElse(List.of()),
-        ledger.recording().resumeOptions(), failure.resumeOption(),
+        ledger.recording().resumeOptions(), failure.options(),
         ledger.state().wayBack().map(way -> way.needing(unreachable())), found.status(), ledger.state().files(),
         found.stopped());
     var deadline = ledger.notes().downtime().deadline()

@@ -1,8 +1,10 @@
 package dev.upg.run.execute;
 
+import dev.upg.language.diagnostic.Names;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.event.ClusterStatus;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.history.Change;
 import dev.upg.run.history.CompletedChanges;
 import dev.upg.run.history.History;
@@ -114,6 +116,51 @@ record EditReview(Frame top, Questions questions, Ledger ledger, History history
   }
 
   private void decide(List<EditedCommand> commands, Function<Entry.Intent, Request> request) {
+    var ofLibrary = commands.stream().filter(EditedCommand::isOfLibrary).toList();
+    if (isCorrection(ofLibrary)) {
+      correct(ofLibrary.stream().flatMap(command -> command.changes().stream()).toList(), request);
+      choose(commands.stream().filter(command -> !command.isOfLibrary()).toList(), request);
+    } else {
+      choose(commands, request);
+    }
+  }
+
+  /**
+   * Whether the library's commands differ after the operator has accepted other content of a local file, and can be brought up to date
+   * without a question: all that has to run again is safe to repeat.
+   */
+  private boolean isCorrection(List<EditedCommand> commands) {
+    boolean hasOtherFiles = history.all(Entry.Revised.class).reduce((first, last) -> last)
+        .filter(revision -> !revision.replacedFiles().isEmpty()).isPresent();
+    return hasOtherFiles && ledger.instructions().edited() == Choice.DEFAULT 
+        && commands.stream().noneMatch(EditedCommand::isReplaced)
+        && commands.stream().flatMap(command -> command.changes().stream()).filter(change -> !isFinished(change))
+            .flatMap(this::withLater).allMatch(change -> change.intent().onResume().equals("rerun"));
+  }
+
+  /** Unfinished nodes get the new content, and finished ones are left alone. */
+  private void correct(List<Entry.Intent> changes, Function<Entry.Intent, Request> request) {
+    var finished = changes.stream().filter(this::isFinished).toList();
+    var nodes = finished.stream().flatMap(change -> change.node().stream()).distinct().toList();
+    if (!nodes.isEmpty()) {
+      top.reporter().report(now -> new RunEvent.Drifted(now,
+          "Finished with the former content, and not restarted: " + Names.of(nodes)));
+    }
+    settle(finished, request, Choice.DEFAULT);
+    settle(changes.stream().filter(change -> !finished.contains(change)).toList(), request, Choice.RERUN);
+  }
+
+  /** An upload ahead of a node's turn is finished only with that turn. */
+  private boolean isFinished(Entry.Intent change) {
+    var work = work(change.key());
+    if (!onlyPrepare(history.completed().filter(other -> work(other.key()).equals(work)))) {
+      return history.isDone(work);
+    }
+    return history.completed().anyMatch(other -> other.node().equals(change.node())
+        && !other.meaning().onlyPrepares() && history.isDone(work(other.key())));
+  }
+
+  private void choose(List<EditedCommand> commands, Function<Entry.Intent, Request> request) {
     var open = commands.stream().filter(command -> needsAnswer(command, request.apply(command.first()))).toList();
     var ofLibrary = open.stream().filter(EditedCommand::isOfLibrary).toList();
     // Until a server is touched, the library stages a corrected release instead of the wrong one.
@@ -162,20 +209,19 @@ record EditReview(Frame top, Questions questions, Ledger ledger, History history
         if (history.isDone(work(change.key()))) {
           entries.add(new Entry.Dropped(at, work(change.key()), Reason.ROLLED_BACK));
         }
-        entries.addAll(ledger.drops(withLater(change), Reason.EDITED));
+        entries.addAll(ledger.drops(withLater(change).map(Change::again).distinct().toList(), Reason.EDITED));
       }
     }
     ledger.settle(entries);
   }
 
   /** The change and those after it in the same work; outside of loops, on the same node. A finished node needs its stop again too, so all of its work. */
-  private List<Place> withLater(Entry.Intent change) {
+  private Stream<Change> withLater(Entry.Intent change) {
     var work = work(change.key());
     Predicate<Entry.Intent> follows = later -> work(later.key()).equals(work)
         && (work.isItem() || later.node().equals(change.node())) && !later.key().isOfScope()
         && (history.isDone(work) || (!later.key().isBefore(change.key()) && !later.onResume().equals("skip")));
     return made.all().stream().dropWhile(other -> !history.isDone(work) && !other.intent().key().equals(change.key()))
-        .filter(other -> other.intent().key().equals(change.key()) || follows.test(other.intent()))
-        .map(Change::again).distinct().toList();
+        .filter(other -> other.intent().key().equals(change.key()) || follows.test(other.intent()));
   }
 }

@@ -99,7 +99,8 @@ final class Executor implements Interpreter {
       Supplier<Value> body) {
     Supplier<Value> checked = () -> lastChecks.call(function, arguments, call, frame,
         () -> gates.call(function, arguments, call, frame, body));
-    return new ResumableCall(function, arguments, call, frame).run(decisions, checked);
+    return new RemediedCall(function, arguments, call, frame)
+        .run(() -> new ResumableCall(function, arguments, call, frame).run(decisions, checked));
   }
 
   @Override

@@ -27,13 +27,13 @@ public interface FailurePolicy {
    * @param canGiveUp whether the node is unreachable
    * @param acceptable the codes of the findings that are all that stands in the way
    * @param resumeOptions what follows {@code upg resume}, with a leading space; may be empty
-   * @param option of a resume, which leads past the failure
+   * @param options of a resume, which lead past the failure
    * @param status how the cluster is now
    * @param files the SHA-256 of each local file as the run has read it
    */
   record Matter(Diagnostic failure, Optional<Value.NodeRef> node, boolean canSkip, boolean canGiveUp,
       List<String> acceptable,
-      String resumeOptions, Optional<ClusterStatus.Option> option, Optional<WayBack> wayBack, ClusterStatus status,
+      String resumeOptions, List<ClusterStatus.Option> options, Optional<WayBack> wayBack, ClusterStatus status,
       Map<String, String> files,
       List<StoppedServer> stopped) {}
 

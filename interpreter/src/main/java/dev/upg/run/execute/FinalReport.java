@@ -65,8 +65,10 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
       return Command.abort(abort, remark)
           .with(Option.of(waitingFor, options.stream().filter(option -> !option.equals(Option.RERUN)).toList()));
     }
-    var rollback = rollback("upg rollback" + recording.resumeOptions());
-    return !ledger.state().isAnyNotRestored(Place.ROOT)
+    var rollback = rollback("upg rollback" + recording.resumeOptions() + Option.neededBy("rollback", options));
+    // An abort goes first only to try a restore again for which no correction is known.
+    boolean hasCorrection = options.stream().anyMatch(option -> option.isNeeded() && !option.alsoFor().isEmpty());
+    return hasCorrection || !ledger.state().isAnyNotRestored(Place.ROOT)
         ? Command.toContinue(resume, remark, rollback, abort, Option.of(waitingFor, options), status)
         : Stream
             .of(Stream

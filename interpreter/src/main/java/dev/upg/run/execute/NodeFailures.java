@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,15 +78,16 @@ final class NodeFailures {
 
   /** Keeps an option that leads past one of the failures, a needed one first. */
   static Failure failure(List<NodeFailure> failures) {
-    var all = Failure.ofAll(together(failures), failures.stream().map(NodeFailure::failure).toList());
+    var all = Failure.ofAll(together(failures), failures.stream().map(NodeFailure::failure).toList())
+        .withRemedies(failures.getFirst().failure().remedies());
     return failures.stream().flatMap(one -> one.failure().resumeOption().stream())
         .max(Comparator.comparing(Option::isNeeded))
         .map(all::resumable).orElse(all);
   }
 
   /** The same for the nodes that loops continued after. */
-  synchronized Optional<Option> option() {
-    return tolerated.isEmpty() ? Optional.empty() : failure(tolerated).resumeOption();
+  synchronized List<Option> options() {
+    return tolerated.isEmpty() ? List.of() : failure(tolerated).options();
   }
 
   /** One failure for several nodes: the first in full, of the others what failed. */

@@ -31,6 +31,7 @@ import dev.upg.run.state.Recording;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -196,15 +197,18 @@ public final class Run implements Stoppable {
   /** Restores what the run that was rolled back still has set, under this run's lock and on its screen. */
   private void close(RolledBackRun earlier) {
     failure.refuseWith(Optional.empty());
+    var aborts = new ArrayList<Run>();
     try {
       earlier.close((bound, journal) -> {
         var abort = new Run(new Program(bound, program.natives()),
             new Cluster(cluster.connector(), cluster.permission(), cluster.practice(), Optional.empty()), clock,
             reporter.to(event -> forward(event, journal.runName())), operator, journal, Schedule.none());
         otherSecrets.forEach(abort::mask);
+        aborts.add(abort);
         return abort;
       }).ifPresent(cause -> {
-        throw Failure.of(cause);
+        // A resume of the rollback passes its parameters on to that abort.
+        throw Failure.of(cause).withRemedies(aborts.stream().flatMap(abort -> abort.failure.remedies().stream()).toList());
       });
     } catch (IOException e) {
       throw Failure.of(Code.JOURNAL, "Can't close the run that was rolled back: " + e.getMessage(), program.title(),

@@ -38,6 +38,7 @@ final class RunFailure {
   private volatile Optional<Diagnostic> failure = Optional.empty();
   private volatile Optional<String> waitingFor = Optional.empty();
   private volatile List<Option> options = List.of();
+  private volatile List<Option> remedies = List.of();
   private volatile Optional<RollbackRefusal> refusal = Optional.empty();
 
   RunFailure(Bound bound, RunServices run, Recording recording, boolean isReal, ChangePermit permit,
@@ -69,6 +70,11 @@ final class RunFailure {
     return failure;
   }
 
+  /** Those of its options that a {@code @remedies} probe has returned. */
+  List<Option> remedies() {
+    return remedies;
+  }
+
   /** The {@code confirm} that the run stopped at. */
   Optional<String> waitingFor() {
     return waitingFor;
@@ -85,7 +91,9 @@ final class RunFailure {
     var dead = Stream.concat(lost.stream().filter(_ -> lost.size() == 1),
         bound.addresses().keySet().stream().filter(node -> ledger.isGivenUp(node) && fallback(node).isPresent()));
     var giveUp = dead.map(node -> Option.givingUp(node, fallback(node)));
-    options = Stream.concat(cause.resumeOption().or(nodeFailures::option).stream(), giveUp).toList();
+    remedies = cause.remedies();
+    var own = cause.options().isEmpty() ? nodeFailures.options() : cause.options();
+    options = Stream.concat(own.stream(), giveUp).toList();
     report(nodeFailures.beside(explainingDowntime(cause.diagnostic())));
   }
 

@@ -93,6 +93,11 @@ record Scopes(Ledger ledger, Reporter reporter, Clock clock, HarmfulScopes harmf
         stay(scope, first instanceof Rerun);
         throw first;
       }
+      if (!began && first instanceof Failure && isLeftDown(scope)) {
+        // Leaving it would put that server into service.
+        ledger.unfinished(scope.place(), true);
+        throw first;
+      }
       if (first instanceof Failure failure) {
         failure.reportBeforeRestoring(reporter, frame.node());
       }
@@ -137,6 +142,13 @@ record Scopes(Ledger ledger, Reporter reporter, Clock clock, HarmfulScopes harmf
         && !ledger.history().isKnown(scope.place().then(Step.Part.LEAVE))
         && ledger.hasChanged(body)
         && (ledger.verdicts().isInDoubt(body) || (!isRepeated && keepsServerStopped(body.place())));
+  }
+
+  /** Whether a scope that stays on failure is for a node that the run which is rolled back has left down. */
+  private static boolean isLeftDown(ActiveScope scope) {
+    var undone = scope.inside().context().program().bound().undone();
+    return scope.declaration().staysOnFailure() && scope.inside().node()
+        .filter(node -> undone.filter(run -> run.down().contains(node)).isPresent()).isPresent();
   }
 
   /** A check of one server may have held while the block keeps others stopped. */

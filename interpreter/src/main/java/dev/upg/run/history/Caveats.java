@@ -22,6 +22,7 @@ public final class Caveats {
   /** What the screen shows in place of a text that quotes the library. */
   private final Map<String, String> brief = new HashMap<>();
   private final List<RunEvent.Accepted> accepted = new ArrayList<>();
+  private final List<RunEvent.Edited> editedInLibrary = new ArrayList<>();
 
   public static Caveats of(RunRecord run) {
     var caveats = new Caveats();
@@ -63,7 +64,7 @@ public final class Caveats {
     } else if (event instanceof RunEvent.Edited e) {
       add("not repeated", e.line());
       if (LibrarySource.contains(e.where())) {
-        brief.put(e.line(), String.join(", ", e.nodes()) + " ran library commands before they or their inputs changed");
+        editedInLibrary.add(e);
       }
     }
   }
@@ -90,9 +91,17 @@ public final class Caveats {
     rows.forEach(action);
   }
 
+  /** The screen has one line for all of the library's commands. */
+  private void mergeEdits() {
+    var nodes = editedInLibrary.stream().flatMap(edit -> edit.nodes().stream()).distinct().toList();
+    editedInLibrary.forEach(edit -> brief.put(edit.line(),
+        "what completed on " + String.join(", ", nodes) + " before the playbook or its inputs changed"));
+  }
+
   /** The same without the library's scripts. */
   public void forEachVisible(BiConsumer<String, List<String>> action) {
     mergeAccepted();
+    mergeEdits();
     rows.forEach((title, texts) -> action.accept(title,
         texts.stream().map(text -> brief.getOrDefault(text, text)).distinct().toList()));
   }

@@ -99,8 +99,7 @@ public final class RunSession {
         throw new Refused(closed.get());
       }
       key.ifPresent(RunKey::prepare);
-      requireApproval("The playbook or its inputs changed since the run started", differences(),
-          "Undo the changes, or continue anyway with `--accept-changes`.");
+      requireSameInputs();
       requireSameRun();
       // This comes before the journal is opened: reading that one would release its file lock.
       var halfDone = halfDone();
@@ -371,6 +370,16 @@ public final class RunSession {
   private Optional<AcceptedChanges> accepted(Continuation run) throws Refused, InterruptedException {
     return AcceptedChanges.of(run, bound, request.facts(), request.directory().resolve(request.playbook()), clock.now(),
         ambiguous);
+  }
+
+  private void requireSameInputs() throws InterruptedException, Refused {
+    var corrected = continuation.flatMap(going -> CorrectedFiles.of(going, bound));
+    if (corrected.isPresent()) {
+      corrected.get().requireApproval(front.person());
+    } else {
+      requireApproval("The playbook or its inputs changed since the run started", differences(),
+          "Undo the changes, or continue anyway with `--accept-changes`.");
+    }
   }
 
   /** Of files whose changes are accepted, the run itself tells each changed statement. */

@@ -1,0 +1,130 @@
+package dev.upg.tests.library;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.Thorough;
+import dev.upg.cli.Session;
+import java.io.IOException;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The commands that the screen offers after a hook has failed. Each test types them as they are printed. */
+class PastAHookTest extends ToyJobs {
+  private static final Pattern COMMAND = Pattern.compile("(?m)^[a-z]+ +upg ((?:\\S+ )*\\S+)");
+  private static final String NEEDS_SERVER = "test -e DIR/$NODE/running && echo hook-$NODE >> DIR/events";
+  private static final String ENABLE = "after_each_local=echo enable-$NODE >> DIR/events";
+
+  @Test
+  void aRollbackSkipsAHookOnlyForTheServerThatIsDown() throws IOException {
+    failOnB("before_each=" + NEEDS_SERVER, ENABLE);
+    var refused = session.run("rollback", "--yes");
+    assertEquals("resume --set 'skip_hooks=before_each:b' --accept-changes", commands(refused).getFirst());
+    assertEquals("", events(), "the server that is down must not be enabled");
+    assertEnds(type(commands(refused).getFirst(), ""), 0, "`before_each` for b, which is in `skip_hooks`");
+    assertEquals("start-b enable-b hook-a stop-a start-a enable-a enable-b", events());
+  }
+
+  @Test
+  @Thorough
+  void aRollbackSkipsALocalHook() throws IOException {
+    failOnB("before_each_local=" + NEEDS_SERVER);
+    assertEnds(type(commands(session.run("rollback", "--yes")).getFirst(), ""), 0);
+    assertEquals("start-b hook-a stop-a start-a", events());
+  }
+
+  @Test
+  @Thorough
+  void aRollbackSkipsAHookWhoseProgramIsGone() throws IOException {
+    shell("cp /bin/true tool");
+    failOnB("before_each=DIR/tool");
+    shell("rm tool");
+    var refused = session.run("rollback", "--yes");
+    assertEnds(type(containing("skip_hooks", refused), ""), FAILED, "no hook was run for a");
+    assertEquals("start-b", events());
+  }
+
+  @Test
+  @Thorough
+  void aRepairSkipsAHookForTheServerThatWasDown() throws IOException {
+    kill("b");
+    var failed = run("restart.upg", on("a,b", "before_each=" + NEEDS_SERVER));
+    assertEnds(type(containing("skip_hooks", failed), ""), 0);
+    assertEquals("start-b hook-a stop-a start-a", events());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"after_each", "after_each_local"})
+  @Thorough
+  void anAbortSkipsAHookThatNeedsTheServer(String hook) throws IOException {
+    failOnB(hook + "=" + NEEDS_SERVER);
+    var skip = containing("skip_hooks", session.run("abort"));
+    assertEquals("abort --set 'skip_hooks=" + hook + ":b' --accept-changes", skip);
+    var aborted = type(skip, "");
+    assertEnds(aborted, 0, "skipped `" + hook + "` for b");
+    assertFalse(aborted.seen().contains("hook-$NODE"), aborted.seen());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"before_each=false", "before_each_local=./lbb", "after_each=echo 'up", "after_each_local=false"})
+  @Thorough
+  void theFirstAdviceIsToCorrectAMistypedHook(String setting) throws IOException {
+    var failed = upgrade(INSTALL, on("a,b", setting));
+    var first = commands(failed).getFirst();
+    assertEquals("resume --set '" + setting.substring(0, setting.indexOf('=')) + "=COMMAND' --accept-changes", first);
+    assertTrue(commands(session.run("show")).getFirst().endsWith(first.substring("resume".length())));
+    assertEnds(type(first, "true"), 0);
+    assertEquals("stop-a start-a stop-b start-b", events());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"abort", "rollback"})
+  @Thorough
+  void theOtherCommandsCarryTheCorrection(String command) throws IOException {
+    var failed = upgrade(INSTALL, on("a", "after_each_local=false"));
+    assertEnds(type(containing(command, failed) + " --yes", "true"), 0);
+  }
+
+  @Test
+  @Thorough
+  void aRollbackThatFailsOnTheWaitingHookOffersItsCorrection() throws IOException {
+    failOnB("after_each_local=test $VERSION = 1.0 || test $NODE = a");
+    var failed = session.run("rollback", "--yes");
+    assertEnds(failed, FAILED);
+    assertEnds(type(commands(failed).getFirst(), "true"), 0);
+  }
+
+  @Test
+  @Thorough
+  void aSkipDoesNotOutlastItsRun() throws IOException {
+    assertEnds(upgrade(INSTALL, on("a", "before_each=" + NEEDS_SERVER, "skip_hooks=before_each:a")), 0);
+    assertEnds(session.run("rollback", "--yes"), 0);
+    assertEquals("stop-a start-a hook-a stop-a start-a", events());
+  }
+
+  /** Upgrades {@code a}, and leaves {@code b} down. */
+  private void failOnB(String... hooks) throws IOException {
+    write("b/broken-2.0", "");
+    assertEnds(upgrade(INSTALL, on("a,b", hooks)), FAILED);
+    write("events", "");
+  }
+
+  private static List<String> commands(Session.Result result) {
+    var commands = COMMAND.matcher(result.seen()).results().map(match -> match.group(1)).toList();
+    assertFalse(commands.isEmpty(), result.seen());
+    return commands;
+  }
+
+  private static String containing(String word, Session.Result result) {
+    return commands(result).stream().filter(command -> command.contains(word)).findFirst()
+        .orElseThrow(() -> new AssertionError(result.seen()));
+  }
+
+  private Session.Result type(String command, String hook) {
+    return session.run(command.replace("'", "").replace("COMMAND", hook).split(" "));
+  }
+}
