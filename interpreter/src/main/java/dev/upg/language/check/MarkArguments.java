@@ -22,7 +22,9 @@ import java.util.stream.Stream;
 record MarkArguments(CheckedFunction function, Marks written) {
   private static final int MANY = Integer.MAX_VALUE;
 
-  private enum Type { NODE, FUNCTION, MEMBER, CHECK, CONDITION, REMEDIES, STEP, NEED, DURATION, PARAMETER, FIELD, VERSION, TEXT }
+  private enum Type {
+    NODE, FUNCTION, MEMBER, CHECK, CONDITION, REMEDIES, STEP, NEED, DURATION, PARAMETER, FIELD, VERSION, TEXT
+  }
 
   /** @param rest the type of every argument after the first */
   private record Form(String usage, int least, int most, Type first, Type rest) {}
@@ -83,10 +85,12 @@ record MarkArguments(CheckedFunction function, Marks written) {
       case RESUMABLE -> unless(function.signature().kind() == Signature.Kind.ACTION
           && function.signature().result() == Simple.NOTHING, "needs an action without a result");
       case REMEDIES -> unless(function.declaration() instanceof Declaration.Function declared
-          && declared.body().isPresent() && function.signature().kind().effect() != Effect.PURE, "needs an action or a probe");
+          && declared.body().isPresent() && function.signature().kind().effect() != Effect.PURE,
+          "needs an action or a probe");
       case CURRENT -> unless(function.declaration() instanceof Declaration.Scope, "needs a scope");
       case STATUS -> unless(isProbeWithResultOf(function, "Status"), "needs a probe that returns a `report.Status`");
-      case STOPPED -> unless(isProbeWithResultOf(function, "unhealthy"), "needs a probe that returns a `list<report.Finding>`");
+      case STOPPED ->
+        unless(isProbeWithResultOf(function, "unhealthy"), "needs a probe that returns a `list<report.Finding>`");
       case DOWN -> unless(function.signature().kind() == Signature.Kind.PROBE
           && function.declaration() instanceof Declaration.Function declared && declared.body().isPresent()
           && function.signature().result() == Simple.BOOL

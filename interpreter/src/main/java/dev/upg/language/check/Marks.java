@@ -72,7 +72,7 @@ public record Marks(List<Mark> all, List<Mistake> mistakes) {
   /** The probes that upg itself calls with the function's arguments. */
   public List<String> probes() {
     return all.stream().filter(mark -> mark.kind() == Mark.Kind.INTERLOCK || mark.kind() == Mark.Kind.RESUMABLE
- || mark.kind() == Mark.Kind.REMEDIES)
+        || mark.kind() == Mark.Kind.REMEDIES)
         .flatMap(mark -> mark.words().stream()).toList();
   }
 

@@ -247,7 +247,8 @@ public final class Failure extends RuntimeException {
 
   /** A failure that only sums up others. */
   public static Failure ofAll(Diagnostic diagnostic, List<Failure> parts) {
-    return new Failure(diagnostic, List.of(), new Kind.Ordinary(), false, false, new AtomicBoolean(true), parts, List.of());
+    return new Failure(diagnostic, List.of(), new Kind.Ordinary(), false, false, new AtomicBoolean(true), parts,
+        List.of());
   }
 
   /** Call this when an event has shown the whole diagnostic, so that {@link #reportBeforeRestoring} doesn't repeat it. */

@@ -132,7 +132,7 @@ record EditReview(Frame top, Questions questions, Ledger ledger, History history
   private boolean isCorrection(List<EditedCommand> commands) {
     boolean hasOtherFiles = history.all(Entry.Revised.class).reduce((first, last) -> last)
         .filter(revision -> !revision.replacedFiles().isEmpty()).isPresent();
-    return hasOtherFiles && ledger.instructions().edited() == Choice.DEFAULT 
+    return hasOtherFiles && ledger.instructions().edited() == Choice.DEFAULT
         && commands.stream().noneMatch(EditedCommand::isReplaced)
         && commands.stream().flatMap(command -> command.changes().stream()).filter(change -> !isFinished(change))
             .flatMap(this::withLater).allMatch(change -> change.intent().onResume().equals("rerun"));

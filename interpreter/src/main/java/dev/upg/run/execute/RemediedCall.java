@@ -46,7 +46,8 @@ record RemediedCall(CheckedFunction function, List<Value> arguments, Expression.
 
   private static Option option(Value remedy, boolean isFirst) {
     var text = ShellQuote.words(words(field(remedy, "options")));
-    return new Option(text, field(remedy, "remark").show(), isFirst, Optional.empty(), words(field(remedy, "also_for")));
+    return new Option(text, field(remedy, "remark").show(), isFirst, Optional.empty(),
+        words(field(remedy, "also_for")));
   }
 
   private static Value field(Value remedy, String name) {

@@ -208,7 +208,8 @@ public final class Run implements Stoppable {
         return abort;
       }).ifPresent(cause -> {
         // A resume of the rollback passes its parameters on to that abort.
-        throw Failure.of(cause).withRemedies(aborts.stream().flatMap(abort -> abort.failure.remedies().stream()).toList());
+        throw Failure.of(cause)
+            .withRemedies(aborts.stream().flatMap(abort -> abort.failure.remedies().stream()).toList());
       });
     } catch (IOException e) {
       throw Failure.of(Code.JOURNAL, "Can't close the run that was rolled back: " + e.getMessage(), program.title(),

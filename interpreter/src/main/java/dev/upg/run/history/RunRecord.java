@@ -173,7 +173,9 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
   public List<Command> commands(boolean namesRun) {
     UnaryOperator<String> typed = name -> namesRun ? command(name) : "upg " + name + secretOptions();
     return Command.toContinue(typed.apply("resume"), state == State.FAILED ? Command.FIX_FIRST : "",
-        wayBack.map(way -> way.command(typed.apply("rollback") + ClusterStatus.Option.neededBy("rollback", options), List.of())), typed.apply("abort"),
+        wayBack.map(way -> way.command(typed.apply("rollback") + ClusterStatus.Option.neededBy("rollback", options),
+            List.of())),
+        typed.apply("abort"),
         ClusterStatus.Option.of(waitingFor, options), status);
   }
 

@@ -31,7 +31,8 @@ record CorrectedFiles(List<String> files, RunRecord run) {
     run.openScopes(OpenScope::brief).forEach(setting -> lines.add("Still set: " + setting));
     var done = nodes(ClusterStatus.State.DONE);
     if (!done.isEmpty()) {
-      lines.add("Finished, and not restarted: " + Names.of(done) + ". To give them the new content, add `--edited rerun`.");
+      lines.add(
+          "Finished, and not restarted: " + Names.of(done) + ". To give them the new content, add `--edited rerun`.");
     }
     lines.add("Continue with the new content" + (down.isEmpty() ? "" : ", beginning with " + Names.of(down)) + "?");
     var question = String.join("\n", lines);
@@ -40,7 +41,8 @@ record CorrectedFiles(List<String> files, RunRecord run) {
         throw new Refused(RunResult.REFUSED);
       }
     } catch (Confirmation.CannotAsk e) {
-      throw new Refused(changed + "\nupg: To continue with the new content, run `" + run.resume() + " --accept-changes`.");
+      throw new Refused(
+          changed + "\nupg: To continue with the new content, run `" + run.resume() + " --accept-changes`.");
     }
   }
 

@@ -47,6 +47,8 @@ public record RolledBack(Continuation run, Bound bound, Path playbook, Map<Strin
   private static final String FILE = "rolled-back";
   /** It holds the new release, whatever the playbook. */
   private static final String ARCHIVE = "archive";
+  /** A server that needed a skip may be healthy at its rollback. */
+  private static final String SKIP_HOOKS = "skip_hooks";
 
   /** With the options of the run's latest process. */
   public RolledBack(Continuation run, Bound bound, Path playbook) {
@@ -58,7 +60,7 @@ public record RolledBack(Continuation run, Bound bound, Path playbook, Map<Strin
     var kept = new LinkedHashMap<>(parameters);
     kept.keySet()
         .removeIf(name -> !rollback.declaredParameters().containsKey(name) && !name.startsWith(Acceptances.PREFIX));
-    kept.keySet().removeAll(Set.of(WayBack.VERSION, ARCHIVE));
+    kept.keySet().removeAll(Set.of(WayBack.VERSION, ARCHIVE, SKIP_HOOKS));
     return kept;
   }
 

@@ -85,8 +85,10 @@ class CorrectedFileTest extends ToyJobs {
 
   private void assertOnlyUnfinishedServersAreCorrected(Session.Result resumed) throws IOException {
     assertEquals("start-b stop-c start-c", events());
-    assertEquals("first\ntypo corrected corrected", read("a/toy.conf") + " " + read("b/toy.conf") + " " + read("c/toy.conf"));
-    assertEquals(1, resumed.seen().lines().filter(line -> line.contains("what completed on a before")).count(), resumed.seen());
+    assertEquals("first\ntypo corrected corrected",
+        read("a/toy.conf") + " " + read("b/toy.conf") + " " + read("c/toy.conf"));
+    assertEquals(1, resumed.seen().lines().filter(line -> line.contains("what completed on a before")).count(),
+        resumed.seen());
     assertFalse(resumed.seen().contains("Repeating: re"), resumed.seen());
   }
 }

@@ -70,7 +70,8 @@ class PastAHookTest extends ToyJobs {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"before_each=false", "before_each_local=./lbb", "after_each=echo 'up", "after_each_local=false"})
+  @ValueSource(strings = {"before_each=false", "before_each_local=./lbb", "after_each=echo 'up",
+      "after_each_local=false"})
   @Thorough
   void theFirstAdviceIsToCorrectAMistypedHook(String setting) throws IOException {
     var failed = upgrade(INSTALL, on("a,b", setting));
