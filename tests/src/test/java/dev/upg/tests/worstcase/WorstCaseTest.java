@@ -169,6 +169,8 @@ final class WorstCaseTest {
             "report._accept", "report._has_changed", "report._reason", "service._local_matches", "service._top_level",
             "report._login_advice", "report.revision", "report.remark", "report.remark_state", "report.longest",
             "report.longest_with",
+            "report.is_plan", "report.installed", "service._blamed_line", "report._planned_no_return",
+            "report.planned_hook", "report.planned_servers", "report._offer",
             "openmldb._block_has_completed", "openmldb._note",
             "openmldb._noted",
             "alertmanager._block_has_completed",
