@@ -69,6 +69,6 @@ final class CommandInputTest extends CommandsInFolder {
     var line = "grep -c missing < name = value; name";
     assertEnds(run("plan", "a.upg", "-i", "hosts.ini"), Exit.FINE, "yes | cat", line);
     assertEnds(run("run", "a.upg", "-i", "hosts.ini"), Exit.STOPPED, line, "command: grep -c missing");
-    assertEnds(run("show"), Exit.FINE, line);
+    assertEnds(run("show", "-v"), Exit.FINE, line);
   }
 }

@@ -93,7 +93,7 @@ final class FailureScreensTest extends CommandsInFolder {
   void thePromptSaysWhoIsDownThenTheCauseThenWhatToType() throws IOException {
     write("m2.bad", "");
     assertInOrder(upgrade("", "stop"), "serving without m2", "m2: down", "failed[UPG9001]",
-        "stop the run without starting m2", "or stop?");
+        "stop the run; `upg resume`", "or stop?");
   }
 
   @Test

@@ -243,7 +243,7 @@ final class KilledInHarmfulScopeTest extends CommandsInFolder {
     kill(RUN, 1);
     assertLeadsWith("Harmful, and may still be set: writes refused (on kv-1)\n", "resume", Exit.FINE);
     assertEquals("quiet fence move open fence moved open loud", changes());
-    var page = upg("show");
+    var page = upg("show -v");
     assertEnds(page, Exit.FINE, "restore by");
     assertFalse(page.out().contains("Harmful"), page.out());
   }

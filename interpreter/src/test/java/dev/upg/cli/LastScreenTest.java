@@ -110,7 +110,7 @@ class LastScreenTest extends CommandsInFolder {
     var message = "the server stopped unexpectedly while it was compacting its write-ahead log: run " + command
         + " on its host";
     var out = play(terminal(), "foreach node in kv { require node.name != \"kv-2\" else \"" + message + "\" }");
-    assertShows(out, message, "node: kv-2");
+    assertShows(out, message, "where: kv-2");
     assertTrue(screen(out).contains(command), out);
   }
 
@@ -194,7 +194,7 @@ class LastScreenTest extends CommandsInFolder {
         """;
     var out = play(terminal(), playbook);
     assertFalse(out.contains("stdlib/"), out);
-    assertShows(out, "at: a.upg:7:", "stderr: bad config");
+    assertShows(out, ", a.upg:7:", "stderr: bad config");
     assertFalse(out.contains("in this call"), out);
     assertTrue(run("show", "--log").out().contains("in this call"));
     run("abort");

@@ -53,7 +53,7 @@ final class ReadOnlyRunTest extends ServersInFolders {
     expect(Exit.FINE, "Succeeded", "run", "check.upg", "-i", "hosts.ini", "--take-over", upgrade);
 
     expect(Exit.HELD, upgrade, "run", "a.upg", "-i", "hosts.ini");
-    expect(Exit.FINE, "upg resume " + upgrade, "show");
+    expect(Exit.FINE, "upg resume   after", "show");
     assertEquals(2, expect(Exit.FINE, upgrade, "runs").lines().count());
     expect(Exit.FINE, "Succeeded", "resume");
     assertEquals("2", read("b/version"));
@@ -95,7 +95,7 @@ final class ReadOnlyRunTest extends ServersInFolders {
   void adviceToResumeIsCorrected() throws IOException {
     write("check.upg", read("check.upg").replace("is down", "is down: start it, then run `upg resume`"));
     Files.delete(folder.resolve("b/up"));
-    var correction = "`upg resume` and `upg abort` don't apply to a practice run or a read-only one";
+    var correction = "start it, then run the same command again";
     expect(Exit.STOPPED, correction, CHECK);
     expect(Exit.FINE, correction, "show");
   }

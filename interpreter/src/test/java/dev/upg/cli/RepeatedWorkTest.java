@@ -124,7 +124,7 @@ final class RepeatedWorkTest extends ServersInFolders {
     var unasked = run("resume");
     assertEquals("3 migrate", unasked.code() + " " + log("a"));
     assertTrue(unasked.out().contains("\nor           upg resume --rerun"), unasked.out());
-    assertTrue(run("show").out().matches("(?s).*\nor +upg resume \\S+ --rerun.*"));
+    assertTrue(run("show").out().matches("(?s).*\nor +upg resume --rerun.*"));
     assertEquals(Exit.FINE, new Session(folder).answering("yes").run("resume").code());
     assertEquals("migrate migrate", log("a"));
     assertEquals("migrate", log("b"));

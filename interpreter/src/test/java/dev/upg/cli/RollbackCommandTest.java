@@ -39,7 +39,8 @@ final class RollbackCommandTest extends WithUpgradedStore {
     var failed = upg(3, session, UPGRADE + " --set note=! --set archive=.tgz");
     assertEnds(failed, 3, "continue     upg resume", "rollback     upg rollback   returns kv-2, kv-1 to 1.0");
     var run = runName(failed);
-    assertEnds(session.run("show"), 0, "rollback     upg rollback " + run);
+    assertEnds(session.run("show"), 0, "rollback     upg rollback   returns");
+    assertEnds(session.run("show", run), 0, "rollback     upg rollback " + run);
     assertEnds(session.run("rollback"), 2, "Rollback, planned from the record", "may be down  kv-2",
         "restores     leaders off kv-2",
         "Return kv-2, kv-1 to 1.0, and end run " + run + "?",
@@ -173,7 +174,7 @@ final class RollbackCommandTest extends WithUpgradedStore {
     var run = failAt("kv-2", " --set token=s3cret-token");
     store.touch("kv-1/broken-1.0");
     var failed = session.run("rollback", "--yes", "--set", "token=s3cret-token");
-    assertEnds(failed, 3, "leaders off kv-2 (on kv-2), from run " + run, "leaders off kv-1",
+    assertEnds(failed, 3, "kv-2: leaders off kv-2, from run " + run, "leaders off kv-1",
         "upg resume --set-file FILE");
     assertFalse(failed.seen().contains("upg rollback"), failed.seen());
     assertEnds(session.run("rollback"), 2, "is an unfinished rollback of run " + run);
@@ -181,7 +182,7 @@ final class RollbackCommandTest extends WithUpgradedStore {
     store.remove("kv-1/broken-1.0");
     store.touch("kv-2/stuck");
     assertEnds(session.run("resume", "--rerun", "--set", "token=s3cret-token"), 3,
-        "leaders off kv-2 (on kv-2), from run " + run);
+        "kv-2: leaders off kv-2, from run " + run);
     assertEquals("1.0 1.0(away) 1.0 on", store.state());
     assertEquals(1, store.lockHolders().size());
 
@@ -237,7 +238,7 @@ final class RollbackCommandTest extends WithUpgradedStore {
   @Test
   void itIsNotOfferedWithoutAChangeOrWithoutItsPlaybook() throws IOException {
     Files.writeString(root.resolve("balancer"), "off\n");
-    assertFalse(upg(3, session, UPGRADE).seen().contains("rollback"));
+    assertFalse(upg(3, session, UPGRADE).seen().contains("upg rollback"));
     assertEnds(session.run("rollback"), 2, "it has changed no server");
 
     store.start("1.0", "1.0", "1.0").touch("kv-1/broken-2.0");

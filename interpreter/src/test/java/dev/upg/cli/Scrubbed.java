@@ -22,6 +22,6 @@ final class Scrubbed {
         .replaceAll("\"pid\":\\d+", "\"pid\":1")
         .replaceAll("(yes|no), [^\\s@]+@[^\\s\"]+", "$1, USER@HOST").replaceAll("\"by\":\"[^\"]+@[^\"]+\"",
             "\"by\":\"USER@HOST\"")
-        .replaceAll("by [^ @]+@[^ ,:]+([,:])", "by USER@HOST$1").replaceAll("took: *\\S+", "took: 1s");
+        .replaceAll("by [^ @]+@[^ ,:\\n]+([,:\\n])", "by USER@HOST$1").replaceAll("took: *\\S+", "took: 1s");
   }
 }

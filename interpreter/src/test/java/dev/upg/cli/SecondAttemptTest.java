@@ -66,7 +66,7 @@ final class SecondAttemptTest extends CommandsInFolder {
           remote node on resume rerun "sh DIR/lose-job"
         }
         """, "stop");
-    assertEnds(result, Exit.STOPPED, "a retry or `upg resume` runs it again", "stop the run without starting kv-1");
+    assertEnds(result, Exit.STOPPED, "a retry or `upg resume` runs it again", "kv-1: may be down\n\nfailed[");
     assertFalse(result.seen().contains("Check what"), result.seen());
   }
 

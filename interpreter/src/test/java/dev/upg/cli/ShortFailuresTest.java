@@ -50,7 +50,7 @@ class ShortFailuresTest extends CommandsInFolder {
         with SCOPES { remote kv[0] timeout 1m "seq 99; seq 99 >&2; false" }
         """.replace("SCOPES", scopes));
     var out = new Session(folder).answering("stop").run("run", "a.upg", "-i", "hosts.ini").out();
-    assertEquals(20, out.lines().filter(line -> line.startsWith("Still set while upg waits: quiet(")).count(), out);
+    assertEquals(20, out.lines().filter(line -> line.matches("(still set)? +quiet\\(.*")).count(), out);
   }
 
   @Test
@@ -77,7 +77,7 @@ class ShortFailuresTest extends CommandsInFolder {
   @Test
   void theRuleRejectsLengthAndSource() {
     var cause = "failed[UPG9004]: no\n";
-    var commands = "\ncontinue     upg resume\nrestore      upg abort\n";
+    var commands = "\ncontinue     upg resume\nabandon      upg abort\n";
     ScreenRule.assertOn(List.of("run"), cause + "  line\n".repeat(20) + commands, folder);
     for (var output : List.of(cause + "  line\n".repeat(21) + commands, cause + "  ::: stdlib/core/report.upg:5:3",
         cause + "  = value: `_changed(servers)` is []", "This check still fails: process.alive()")) {

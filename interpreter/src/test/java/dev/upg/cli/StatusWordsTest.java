@@ -120,7 +120,7 @@ class StatusWordsTest extends CommandsInFolder {
         with quiet() { touch(kv[0]) }
         """);
     for (var text : List.of(out, run("show").out(), run("abort").out())) {
-      assertHas(text, "still set    quiet() (may not have been set)");
+      assertHas(text, "still set    quiet(); may not have been set");
       assertLacks(text, "NOT restored");
     }
   }

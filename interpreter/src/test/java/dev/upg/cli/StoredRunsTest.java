@@ -160,7 +160,7 @@ final class StoredRunsTest {
   void theFailurePromptNamesTheRunAndItsStore() throws IOException {
     cluster.touch("go", "broken");
     var failed = upg(3, cluster.checkout("first").answering("stop"), RUN + " --yes");
-    assertSays("continue later with `upg resume " + runName(failed) + " --store " + shownUrl + "`", failed);
+    assertSays("`upg resume " + runName(failed) + " --store " + shownUrl + "` continues it", failed);
   }
 
   @Test

@@ -132,7 +132,7 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, BiConsumer<
     if (shell.practice()) {
       return "end the practice run";
     }
-    var down = matter.status().mayBeDown();
+    var down = matter.staysDown() ? matter.status().mayBeDown() : List.<String>of();
     var first = resumes(matter).getFirst();
     return (down.isEmpty() ? "stop the run" : "stop the run without starting " + Cells.oneLine(Names.of(down))) + "; `"
         + first.text() + "` continues it" + (first.remark().isEmpty() ? "" : " (" + first.remark() + ")");

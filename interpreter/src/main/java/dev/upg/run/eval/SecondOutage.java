@@ -73,7 +73,7 @@ record SecondOutage(Frame frame) {
 
   private static Failure withOverrides(Diagnostic refusal, List<String> down) {
     return Failure.ofRefusal(refusal.help("If you have started it and it is healthy, add `--accept '" + ACCEPT
-        + "=REASON'`. If it is dead for good, add `--give-up " + String.join(",", down) + " --reason TEXT`."));
+        + "=REASON'`. If it will never return, add `--give-up " + String.join(",", down) + " --reason TEXT`."));
   }
 
   /** Whether this rollback or a later one has the node. */

@@ -211,8 +211,11 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
     /** Restoring a setting can put a server that is down back into service, so the remark names both. */
     private static String abortRemark(ClusterStatus status) {
       var down = status.mayBeDown();
-      return "ends the run: no rollback" + (down.isEmpty() ? "" : ", no start of " + Names.of(down))
-          + (status.briefSettings.isEmpty() ? "" : "; undoes what is still set");
+      if (status.briefSettings.isEmpty()) {
+        return "ends the run: no rollback" + (down.isEmpty() ? "" : ", no start of " + Names.of(down));
+      }
+      return "ends the run: no rollback; restores the settings"
+          + (down.isEmpty() ? "" : ", even if " + Names.of(down) + (down.size() == 1 ? " is" : " are") + " down");
     }
   }
 

@@ -145,7 +145,8 @@ final class Decisions {
         canSkip(statement, frame, failure),
         isLost && !needsFallback, offer.filter(Offer::isEnough).map(Offer::codes).orElse(List.of()),
         ledger.recording().resumeOptions(), failure.options(),
-        ledger.state().wayBack().map(way -> way.needing(unreachable())), found.status(), ledger.state().files(),
+        ledger.state().wayBack().map(way -> way.needing(unreachable())), found.status(),
+        ledger.state().downNow().staysDown(), ledger.state().files(),
         found.stopped());
     var deadline = ledger.notes().downtime().deadline()
         .filter(_ -> !needsFallback && matter.wayBack().filter(way -> way.obstacle().isEmpty()).isPresent());

@@ -3,6 +3,7 @@ package dev.upg.run.execute;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.value.Value;
 import dev.upg.run.event.ClusterStatus;
+import dev.upg.run.event.DownNow;
 import dev.upg.run.history.WayBack;
 import java.util.List;
 import java.util.Map;
@@ -29,11 +30,13 @@ public interface FailurePolicy {
    * @param resumeOptions what follows {@code upg resume}, with a leading space; may be empty
    * @param options of a resume, which lead past the failure
    * @param status how the cluster is now
+   * @param staysDown see {@link DownNow}
    * @param files the SHA-256 of each local file as the run has read it
    */
   record Matter(Diagnostic failure, Optional<Value.NodeRef> node, boolean canSkip, boolean canGiveUp,
       List<String> acceptable,
       String resumeOptions, List<ClusterStatus.Option> options, Optional<WayBack> wayBack, ClusterStatus status,
+      boolean staysDown,
       Map<String, String> files,
       List<StoppedServer> stopped) {}
 

@@ -72,7 +72,7 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
         ? Command.toContinue(resume, remark, rollback, abort, Option.of(waitingFor, options), status)
         : Stream
             .of(Stream
-                .of(Command.abort(abort, "ends the run, and tries again to undo what is still set")),
+                .of(Command.abort(abort, "ends the run, and tries again to restore the settings")),
                 Command.toResume(resume, remark, options).stream(), rollback.stream(),
                 options.stream().flatMap(option -> option.toFallBack(abort)))
             .flatMap(some -> some).toList();

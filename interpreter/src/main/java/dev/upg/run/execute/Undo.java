@@ -186,6 +186,6 @@ final class Undo {
       return " (its saved values can't be decrypted: pass the original secrets with `--accept-changes`)";
     }
     return scope.node().filter(node -> !run.hosts().addresses().containsKey(node))
-        .map(node -> " (if " + node + " is dead for good, add `--give-up " + node + " --reason TEXT`)").orElse("");
+        .map(node -> " (if " + node + " will never return, add `--give-up " + node + " --reason TEXT`)").orElse("");
   }
 }

@@ -1,6 +1,7 @@
 package dev.upg.run.history;
 
 import dev.upg.language.diagnostic.Names;
+import dev.upg.language.library.LibrarySource;
 import dev.upg.language.meaning.Availability;
 import dev.upg.language.value.Value;
 import dev.upg.run.event.ClusterStatus;
@@ -220,7 +221,9 @@ public final class RunState {
         .filter(outage -> outage.state().isOutage() && !outage.mayServe() && !fold.givenUp.containsKey(outage.node()))
         .collect(Collectors.partitioningBy(outage -> outage.state() == Availability.STOPPED,
             Collectors.mapping(outage -> fold.nodes.title(outage.node(), outage.server()), Collectors.toList())));
-    return new DownNow(titles.get(true), titles.get(false));
+    boolean isByLibrary = fold.outages.changes()
+        .allMatch(change -> LibrarySource.contains(change.intent.where()) && !change.key.isOfScope());
+    return new DownNow(titles.get(true), titles.get(false), isByLibrary);
   }
 
   public synchronized boolean isFinished(Place item) {

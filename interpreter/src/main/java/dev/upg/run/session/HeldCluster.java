@@ -109,7 +109,7 @@ final class HeldCluster {
       told.add(lock.with(new Note("lock", "available on " + (unknown.nodes() - unknown.reasons().size()) + " of "
           + unknown.nodes() + " nodes, " + (unknown.nodes() / 2 + 1) + " required"))
           .help(
-              "To resume, roll back or abort without a node that is dead for good, add `--give-up NODE --reason TEXT`.\n"
+              "To resume, roll back or abort without a node that will never return, add `--give-up NODE --reason TEXT`.\n"
                   + "If you are sure that nobody else is working on this cluster, run again with `--take-over "
                   + Claim.UNKNOWN + "`."));
     }

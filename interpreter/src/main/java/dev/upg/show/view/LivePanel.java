@@ -63,8 +63,10 @@ record LivePanel(Screen screen) {
 
   private static Optional<Line> down(DownNow down) {
     if (!down.stopped().isEmpty()) {
-      return Optional.of(new Line(Style.RED, "Down now: " + Cells.oneLine(Names.of(down.stopped())) + ". If you stop, "
-          + (down.stopped().size() == 1 ? "it stays down" : "they stay down")));
+      var them = down.stopped().size() == 1 ? "it" : "them";
+      return Optional
+          .of(new Line(Style.RED, "Down now: " + Cells.oneLine(Names.of(down.stopped())) + ". Stopping the run "
+              + (down.staysDown() ? "leaves " : "may leave ") + them + " down"));
     }
     return down.unverified().isEmpty()
         ? Optional.empty()
@@ -152,7 +154,7 @@ record LivePanel(Screen screen) {
 
   private Line keys(LiveRun run, DownNow down, Keys keys, int width) {
     if (keys.stopping()) {
-      var effect = down.stopped().isEmpty()
+      var effect = down.stopped().isEmpty() || !down.staysDown()
           ? "finish running commands, restore settings and stop"
           : "stop, and leave " + Cells.oneLine(Names.of(down.stopped())) + " down; p pauses after this turn";
       return new Line(Style.YELLOW, screen.cut("press s again to " + effect, width));

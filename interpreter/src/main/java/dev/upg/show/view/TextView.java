@@ -415,7 +415,7 @@ public final class TextView implements EventListener {
 
   private void stopping(RunEvent.StopAsked e) {
     stops++;
-    var stopped = down.get().stopped();
+    var stopped = Optional.of(down.get()).filter(DownNow::staysDown).map(DownNow::stopped).orElse(List.of());
     attention(e, Optional.empty(),
         (stops == 1 ? "stopping (" : "stopping now (") + Cells.oneLine(e.by()) + "): "
             + (e.by().startsWith(RunEvent.StopAsked.LEASE_LOST) ? "leaving the cluster as it is" : "restoring settings")

@@ -83,10 +83,10 @@ class LivePanelTest {
   void aServerThatIsDownIsNamedWithWhatStoppingWouldDo() throws IOException {
     begin(3);
     on(new RunEvent.NodeStarted(now, name(1), 1, 3));
-    down = new DownNow(List.of(name(1)), List.of());
+    down = new DownNow(List.of(name(1)), List.of(), true);
     var frames = frame("down", screen(100, 30, true), new TextView.Keys(true, false, false, false))
         + frame("stopping", screen(100, 30, true), new TextView.Keys(true, false, false, true));
-    down = new DownNow(List.of(), List.of(name(1)));
+    down = new DownNow(List.of(), List.of(name(1)), true);
     frames += frame("started", screen(100, 30, true), new TextView.Keys(true, false, false, false));
     Golden.compare(EXPECTED.resolve("panel-down.txt"), frames);
   }
