@@ -103,8 +103,8 @@ final class StatusProbe implements HealthCheck {
   /** Empty until it has answered. */
   Optional<Serving> serving(Instant now) {
     var found = versions;
-    var responding = found.keySet().stream().filter(server -> !found.get(server).isEmpty()).toList();
-    var silent = found.keySet().stream().filter(server -> found.get(server).isEmpty()).toList();
+    var responding = found.keySet().stream().filter(server -> !found.getOrDefault(server, "").isEmpty()).toList();
+    var silent = found.keySet().stream().filter(server -> !responding.contains(server)).toList();
     return found.isEmpty() ? Optional.empty() : Optional.of(new Serving(now, responding, silent, otherProblems));
   }
 

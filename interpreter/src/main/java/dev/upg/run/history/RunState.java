@@ -223,7 +223,7 @@ public final class RunState {
             Collectors.mapping(outage -> fold.nodes.title(outage.node(), outage.server()), Collectors.toList())));
     boolean isByLibrary = fold.outages.changes()
         .allMatch(change -> LibrarySource.contains(change.intent.where()) && !change.key.isOfScope());
-    return new DownNow(titles.get(true), titles.get(false), isByLibrary);
+    return new DownNow(titles.getOrDefault(true, List.of()), titles.getOrDefault(false, List.of()), isByLibrary);
   }
 
   public synchronized boolean isFinished(Place item) {

@@ -143,7 +143,7 @@ public final class ForeignLocks {
     try {
       return JournalFile.parse(bytes, "its journal on the nodes", "the run's log", JournalFile.Contents.NONE);
     } catch (DamagedJournal e) {
-      throw unavailable(lock, e.getMessage());
+      throw unavailable(lock, String.valueOf(e.getMessage()));
     }
   }
 
