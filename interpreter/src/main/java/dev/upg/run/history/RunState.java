@@ -320,7 +320,10 @@ public final class RunState {
 
   static List<String> stillSet(List<String> inherited, Stream<String> scopes, List<Entry.GivenUp> givenUp) {
     var lost = givenUp.stream().flatMap(node -> node.notRestored().stream()).distinct();
-    return Stream.of(inherited.stream(), scopes, lost).flatMap(some -> some).toList();
+    var own = scopes.toList();
+    // A rollback sets again what the run that it undoes has left.
+    var others = inherited.stream().filter(setting -> own.stream().noneMatch(one -> setting.startsWith(one + ", ")));
+    return Stream.of(others, own.stream(), lost).flatMap(some -> some).toList();
   }
 
   /** For a rollback: what the run that it undoes still has set. */
