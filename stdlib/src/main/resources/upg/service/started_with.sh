@@ -5,8 +5,8 @@ awk '/^Max open files/ { print "open_files=" ($5 + 0 > 0 && $5 < 100000 ? $5 : "
 {
   tr '\n\0' ' \n' < cmdline
   echo --
-  # Only the process's own user can read its environment.
-  if [ -r environ ]; then tr '\n\0' ' \n' < environ | awk -F = '$1 != "" && $1 ~ ENVIRON["VARIABLES"] { print "-env:" $0 }'; fi
+  # Only root, or the process's own user outside a user namespace, can read its environment. The file's mode doesn't show that.
+  { tr '\n\0' ' \n' < environ || true; } 2>/dev/null | awk -F = '$1 != "" && $1 ~ ENVIRON["VARIABLES"] { print "-env:" $0 }'
 } | awk '
   BEGIN { hidden = "pass|pwd|secret|token|cookie|credential|(key|auth)(=|$)|://[^/]*@" }
   function emit(name, value) {

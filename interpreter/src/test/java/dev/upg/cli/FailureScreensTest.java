@@ -133,6 +133,15 @@ final class FailureScreensTest extends CommandsInFolder {
   }
 
   @Test
+  void aSettingThatARetryHasRestoredIsNotReportedAsLeft() throws IOException {
+    write("enable", "[ -e failed ] || { touch failed; exit 1; }\n");
+    write("hooks.yml", "after_each: cd " + folder + "; sh enable\n");
+    var screen = upgrade(" --set-file hooks.yml", "retry");
+    assertInOrder(screen, "or stop?", "retrying", "Succeeded");
+    assertFalse(screen.substring(screen.indexOf("retrying")).contains("NOT restored"), screen);
+  }
+
+  @Test
   void aPreflightCanBeAcceptedButNotSkipped() throws IOException {
     write("a.upg", PLAYBOOK.replace("FINDINGS", "[" + FULL + "]"));
     var screen = upgrade("", "accept", "it is a test");

@@ -154,8 +154,9 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, BiConsumer<
     int column = menu.keySet().stream().mapToInt(String::length).max().orElse(0) + 2;
     menu.forEach((word, effect) -> row.accept("  " + Cells.pad(word, column), effect));
     var indent = " ".repeat(column + 2);
-    // A resume without an option does no more than a retry.
-    resumes(matter).stream().skip(1)
+    // A resume without an option does no more than a retry, and the message may have a command already.
+    var advice = Cause.of(matter.failure()).advice().collect(Collectors.joining("\n"));
+    resumes(matter).stream().skip(1).filter(other -> !advice.contains(other.text()))
         .filter(other -> !shell.practice() && !other.text().equals("upg resume" + matter.resumeOptions()))
         .forEach(other -> row.accept(indent, "or `" + other.text() + "`: " + other.remark()));
     if (hasAdviceForTheShell(matter.failure())) {

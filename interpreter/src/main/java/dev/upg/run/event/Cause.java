@@ -122,6 +122,13 @@ public record Cause(String code, String title, List<Note> facts) {
     return visible;
   }
 
+  /** For a failure in a run of this playbook, whose calls may not lead up to it yet. */
+  public Cause inPlaybook(String file) {
+    return IN_OWN_FILE.matcher(file + ":1:1").find()
+        ? this
+        : new Cause(code, title, facts.stream().filter(fact -> !fact.name().equals("at")).toList());
+  }
+
   /** A script of the library is known by its opening comment. */
   private Note withoutScript(Note fact) {
     return fact.name().equals("command") && isOfLibrary()

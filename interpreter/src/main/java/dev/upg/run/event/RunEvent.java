@@ -220,7 +220,12 @@ public sealed interface RunEvent {
   record Sleeping(Instant at, Optional<String> node, Duration duration,
       @JsonField(written = Written.IF_SET) boolean detail) implements RunEvent {}
 
-  record Said(Instant at, Optional<String> node, String text) implements RunEvent {}
+  /** @param isInSummary whether the summary says the same */
+  record Said(Instant at, Optional<String> node, String text, @JsonField(written = Written.NEVER) boolean isInSummary) implements RunEvent {
+    public Said(Instant at, Optional<String> node, String text) {
+      this(at, node, text, false);
+    }
+  }
 
   /** A {@code report.Finding} that the playbook shows. */
   record Finding(Instant at, String code, Optional<String> node, String text, String advice) implements RunEvent {}

@@ -141,7 +141,8 @@ final class Decisions {
     boolean needsFallback = isLost && node.flatMap(ledger.notes().downtime()::fallbackWithout).isPresent();
     var found = outlook.get();
     var offer = ledger.notes().offers().of(diagnostic);
-    var matter = new FailurePolicy.Matter(offer.map(one -> one.removeFrom(diagnostic)).orElse(diagnostic), known,
+    var told = ledger.recording().naming(offer.map(one -> one.removeFrom(diagnostic)).orElse(diagnostic));
+    var matter = new FailurePolicy.Matter(told, known,
         canSkip(statement, frame, failure),
         isLost && !needsFallback, offer.filter(Offer::isEnough).map(Offer::codes).orElse(List.of()),
         ledger.recording().resumeOptions(), failure.options(),

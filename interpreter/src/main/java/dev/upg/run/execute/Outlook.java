@@ -28,9 +28,9 @@ record Outlook(ClusterStatus status, List<StoppedServer> stopped) {
     if (!servers.isEmpty()) {
       return node.foundDown(servers);
     }
-    boolean responds = serving.filter(found -> found.responding().contains(node.name())).isPresent();
-    return responds && node.state() == ClusterStatus.State.MAY_BE_DOWN && node.servers().isEmpty()
-        ? node.foundResponding()
-        : node;
+    // The names of a node's several servers are the module's own.
+    boolean responds = serving.filter(found -> found.responding().contains(node.name())
+        && (node.servers().isEmpty() || found.silent().isEmpty())).isPresent();
+    return responds && node.state() == ClusterStatus.State.MAY_BE_DOWN ? node.foundResponding() : node;
   }
 }

@@ -2,17 +2,16 @@ package dev.upg.run.execute;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
-import dev.upg.language.diagnostic.Note;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.event.Cause;
-import dev.upg.run.event.ClusterStatus.Option;
 import dev.upg.run.event.ClusterStatus;
+import dev.upg.run.event.ClusterStatus.Option;
 import dev.upg.run.event.Reporter;
-import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.state.Ledger;
@@ -147,11 +146,9 @@ final class RunFailure {
 
   /** Drops the unrestored settings, which are among the facts, and completes the commands in the help. */
   private Diagnostic forReport(Diagnostic diagnostic) {
-    return new Diagnostic(diagnostic.severity(), diagnostic.code(), diagnostic.title(), diagnostic.at(),
+    return recording.naming(new Diagnostic(diagnostic.severity(), diagnostic.code(), diagnostic.title(), diagnostic.at(),
         diagnostic.related(),
-        diagnostic.notes().stream().filter(note -> !note.name().equals(Scopes.NOT_PUT_BACK))
-            .map(note -> note.name().equals("help") ? new Note(note.name(), recording.naming(note.text())) : note)
-            .toList());
+        diagnostic.notes().stream().filter(note -> !note.name().equals(Scopes.NOT_PUT_BACK)).toList()));
   }
 
   private FinalReport finalReport() {

@@ -162,7 +162,7 @@ record Scopes(Ledger ledger, Reporter reporter, Clock clock, HarmfulScopes harmf
     ledger.unfinished(scope.place(), true);
     if (!isRepeated && !scope.restoresNothing()) {
       reporter.report(now -> new RunEvent.Said(now, scope.inside().node(),
-          "left in place because the block failed after a change: " + scope.open().brief()));
+          "left in place because the block failed after a change: " + scope.open().inMessage(), true));
     }
   }
 

@@ -54,11 +54,20 @@ public record OpenScope(String shown, Optional<String> node, Map<String, String>
     return line(enterText.isEmpty() ? shown : enterText, List.of());
   }
 
+  /** For a message, whose wording a user's test may expect: the same as {@link #brief}, in brackets. */
+  public String inMessage() {
+    return line(enterText.isEmpty() ? shown : enterText, howToRestore());
+  }
+
+  private List<String> howToRestore() {
+    return leaveText.isEmpty() ? values(LONGEST) : List.of("restore " + leaveText);
+  }
+
   /** For the screen: its texts, or else the call and the short values. */
   public String brief() {
     var set = node.map(name -> name + ": ").orElse("") + (enterText.isEmpty() ? shown : enterText);
     var facts = Stream.concat(Stream.of("may not have been set").filter(_ -> isUnsure),
-        leaveText.isEmpty() ? values(LONGEST).stream() : Stream.of("restore " + leaveText));
+        howToRestore().stream());
     return Stream.concat(Stream.of(set), facts).collect(Collectors.joining("; "));
   }
 

@@ -1,5 +1,7 @@
 package dev.upg.run.state;
 
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Note;
 import dev.upg.run.history.History;
 import dev.upg.run.journal.Journal;
 import java.util.List;
@@ -45,7 +47,14 @@ public record Recording(Journal journal, History history, String name, Instructi
   }
 
   /** Adds the selector to the commands in a hint that name no run. */
-  public String naming(String hint) {
+  public Diagnostic naming(Diagnostic failure) {
+    var notes = failure.notes().stream()
+        .map(note -> note.name().equals("help") ? new Note(note.name(), naming(note.text())) : note);
+    return new Diagnostic(failure.severity(), failure.code(), failure.title(), failure.at(), failure.related(),
+        notes.toList());
+  }
+
+  private String naming(String hint) {
     return hint.replaceAll("`upg (resume|abort)(?=`| --)", "$0" + Matcher.quoteReplacement(selector));
   }
 }

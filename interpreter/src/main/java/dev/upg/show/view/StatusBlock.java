@@ -169,7 +169,11 @@ public final class StatusBlock {
       var text = Cells.visible(command.text());
       var line = screen.paint(Style.DIM, Cells.pad(command.purpose(), TITLE)) + screen.paint(Style.BOLD, text);
       var remark = " ".repeat(Math.max(0, longest - Cells.width(text))) + "   " + command.remark();
-      if (command.remark().isEmpty() || TITLE + Cells.width(text + remark) <= screen.lineWidth()) {
+      if (TITLE + Cells.width(text) > screen.lineWidth()) {
+        // Below its remark, the command has the whole width.
+        lines.addAll(row(command.purpose(), command.remark(), Style.PLAIN, screen));
+        lines.add("  " + screen.paint(Style.BOLD, text));
+      } else if (command.remark().isEmpty() || TITLE + Cells.width(text + remark) <= screen.lineWidth()) {
         lines.add((line + remark).stripTrailing());
       } else if (Cells.width(text) <= longest && 2 * (TITLE + longest) < screen.lineWidth()) {
         lines.addAll(new Wrap(TITLE + longest + 3, screen.lineWidth())

@@ -92,8 +92,7 @@ final class Summary {
         row.before = e.before().or(() -> row.before);
         row.after = e.after().or(() -> row.after);
       }
-      case RunEvent.ScopeLeft e when !e.isSilent() ->
-        scopes.computeIfAbsent(Cells.oneLine(e.scope()), any -> new ArrayList<>()).add(e);
+      case RunEvent.ScopeLeft e -> left(e);
       case RunEvent.StepStarted e -> e.node().ifPresent(node -> row(node).leftSomethingOut());
       case RunEvent.Decided e when e.decision() == RunEvent.Decision.SKIP -> {
         skipped.row(Cell.of(e.node().map(Cells::visible).orElse("")), Cell.of(Cells.oneLine(e.statement())),
@@ -128,7 +127,9 @@ final class Summary {
     Stream.of(skipped, failing, measured).forEach(table -> addSection(table.wrapped(screen), lines));
     addSection(StatusBlock.lines(caveats, screen), lines);
     observed.ifPresent(found -> addSection(StatusBlock.lines(found, screen, zone), lines));
-    var state = new ArrayList<>(List.of(outcome(end, here)));
+    // Only the work that precedes a rollback stops without a status, and nothing has stopped for the operator.
+    boolean isPreliminary = end.outcome() == RunEvent.Outcome.STOPPED && end.status().isEmpty();
+    var state = new ArrayList<>(isPreliminary ? List.of() : List.of(outcome(end, here)));
     if (practice) {
       state.add("This was a practice run on a temporary cluster.");
     }
@@ -150,6 +151,18 @@ final class Summary {
     return end.unchanged() && end.waitingFor().isEmpty() && cause.filter(Cause::isOfLibrary).isPresent()
         && status.settings().isEmpty() && status.health().flatMap(ClusterStatus.Health::passes).orElse(true)
         && status.nodes().stream().allMatch(node -> node.state() == ClusterStatus.State.NOT_TOUCHED);
+  }
+
+  /** A retry that restores a setting replaces the attempt that failed. */
+  private void left(RunEvent.ScopeLeft exit) {
+    var exits = scopes.computeIfAbsent(Cells.oneLine(exit.scope()), any -> new ArrayList<>());
+    exits.removeIf(earlier -> !earlier.succeeded() && earlier.node().equals(exit.node())
+        && earlier.text().equals(exit.text()));
+    boolean isAmongSteps = exit.succeeded() && exit.inSteps() && screen.live();
+    if (!exit.isSilent() && !isAmongSteps) {
+      exits.add(exit);
+    }
+    scopes.values().removeIf(List::isEmpty);
   }
 
   private static void addSection(List<String> section, List<String> lines) {
@@ -187,7 +200,7 @@ final class Summary {
       long notRestored = exits.stream().filter(exit -> !exit.succeeded()).count();
       boolean all = notRestored == 0;
       int count = exits.size();
-      var texts = exits.stream().map(exit -> Words.textOr(exit.text(), exit.scope())).distinct().toList();
+      var texts = exits.stream().filter(exit -> all || !exit.succeeded()).map(exit -> Words.textOr(exit.text(), exit.scope())).distinct().toList();
       var times = count == 1
           ? ""
           : all ? " (" + count + (screen.unicode() ? "×)" : "x)") : " (" + notRestored + " of " + count + ")";

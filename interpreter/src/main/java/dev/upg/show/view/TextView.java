@@ -71,6 +71,7 @@ public final class TextView implements EventListener {
   private int stops;
   private boolean isUnchanged;
   private boolean isPractice;
+  private String playbook = "";
   /** The nodes on which a person left something out. */
   private final Set<String> skipped = new HashSet<>();
   private int verbosity;
@@ -311,7 +312,7 @@ public final class TextView implements EventListener {
     if (verbosity > 0) {
       lines.print(new Renderer(screen.colour()).render(e.cause(), e.word()));
     } else {
-      var cause = Cause.of(e.cause());
+      var cause = Cause.of(e.cause()).inPlaybook(playbook);
       new CauseText(e.word(), isPractice ? cause.startingOver() : cause, screen).between(above, below)
           .forEach(lines::print);
     }
@@ -320,6 +321,7 @@ public final class TextView implements EventListener {
   private void title(RunEvent.RunStarted e) {
     begun = wall.map(Supplier::get);
     isPractice = e.practice().isPresent();
+    playbook = e.file();
     lines.print(screen.paint(Style.BOLD, Cells.oneLine(e.title())));
     e.practice().ifPresent(text -> lines.prose(Style.YELLOW, Cells.oneLine(text)));
     if (!limit.isEmpty()) {
