@@ -175,7 +175,7 @@ class LastScreenTest extends CommandsInFolder {
   void aRefusalIsWrappedToo() throws IOException {
     play(terminal(), INSTALL);
     var refusal = terminal().run("run", "a.upg", "-i", "hosts.ini").err();
-    assertShows(refusal, "error[UPG6012]", "`upg resume ");
+    assertShows(refusal, "error[UPG6012]", "To continue it: upg resume ");
     assertTrue(refusal.lines().allMatch(line -> line.length() <= COLUMNS), refusal);
   }
 

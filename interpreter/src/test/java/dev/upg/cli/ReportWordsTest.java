@@ -92,7 +92,7 @@ final class ReportWordsTest extends CommandsInFolder {
     write("stuck", "");
     var failed = play("with quiet(kv[0]) { remote kv[0] timeout 10s \"true\" }");
     assertHas(run("show").out(), "the balancer <off>; restore the balancer to on");
-    assertHas(page(), "the balancer &lt;off&gt;; restore the balancer to on", "NOT restored: the balancer to on");
+    assertHas(page(), "the balancer &lt;off&gt; (restore the balancer to on", "NOT restored: the balancer to on");
     assertFalse(page().contains("quiet("), page());
 
     Files.delete(folder.resolve("stuck"));

@@ -105,7 +105,7 @@ final class ResumeCommandTest extends CommandsInFolder {
     write("hosts.ini", "[web]\nweb-2 ansible_connection=local\n");
     var alone = run("abort", "--accept-changes", "--yes");
     assertEquals(Exit.STOPPED, alone.code());
-    assertTrue(alone.out().contains("drained(node) (on web-1): set earlier"), alone.out());
+    assertTrue(alone.out().contains("web-1: drained(node): set earlier"), alone.out());
 
     assertTrue(alone.out().contains("web-2: not touched"), alone.out());
     assertTrue(run("show").out().contains("still set    drained(node)"), run("show").out());

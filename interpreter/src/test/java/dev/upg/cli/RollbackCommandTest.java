@@ -42,7 +42,7 @@ final class RollbackCommandTest extends WithUpgradedStore {
     assertEnds(session.run("show"), 0, "rollback     upg rollback   returns");
     assertEnds(session.run("show", run), 0, "rollback     upg rollback " + run);
     assertEnds(session.run("rollback"), 2, "Rollback, planned from the record", "may be down  kv-2",
-        "restores     leaders off kv-2",
+        "restores     kv-2: leaders off kv-2",
         "Return kv-2, kv-1 to 1.0, and end run " + run + "?",
         "add `--yes`");
     assertEquals("2.0 down(away) 1.0 on", store.state());

@@ -143,7 +143,7 @@ final class StoredRunsTest {
 
   @Test
   void aPlanEstimatesFromTheSuccessesOfItsCluster() throws IOException {
-    var plan = "plan a.upg -i hosts.ini";
+    var plan = "plan a.upg -i hosts.ini -v";
     var second = cluster.checkout("second");
     cluster.touch("go");
     assertSays("no successful run of this playbook on these nodes in the store", upg(0, second, plan));
@@ -178,7 +178,7 @@ final class StoredRunsTest {
         upg(0, other, "runs --cluster a").out().lines().map(line -> line.split(" ")[0]).toList());
 
     var own = cluster.checkout("second");
-    assertSays("`upg abort " + failed + " --store " + shownUrl + "`", upg(4, own, RUN + " --cluster a"));
+    assertSays("upg abort " + failed + " --store " + shownUrl, upg(4, own, RUN + " --cluster a"));
     upg(0, own, RUN + " --cluster a --take-over " + failed);
     assertSays("taken over", upg(0, own, "show " + failed));
     upg(0, own, "abort " + failed);

@@ -221,7 +221,8 @@ public sealed interface RunEvent {
       @JsonField(written = Written.IF_SET) boolean detail) implements RunEvent {}
 
   /** @param isInSummary whether the summary says the same */
-  record Said(Instant at, Optional<String> node, String text, @JsonField(written = Written.NEVER) boolean isInSummary) implements RunEvent {
+  record Said(Instant at, Optional<String> node, String text,
+      @JsonField(written = Written.NEVER) boolean isInSummary) implements RunEvent {
     public Said(Instant at, Optional<String> node, String text) {
       this(at, node, text, false);
     }

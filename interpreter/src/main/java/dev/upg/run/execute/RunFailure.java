@@ -146,9 +146,10 @@ final class RunFailure {
 
   /** Drops the unrestored settings, which are among the facts, and completes the commands in the help. */
   private Diagnostic forReport(Diagnostic diagnostic) {
-    return recording.naming(new Diagnostic(diagnostic.severity(), diagnostic.code(), diagnostic.title(), diagnostic.at(),
-        diagnostic.related(),
-        diagnostic.notes().stream().filter(note -> !note.name().equals(Scopes.NOT_PUT_BACK)).toList()));
+    return recording
+        .naming(new Diagnostic(diagnostic.severity(), diagnostic.code(), diagnostic.title(), diagnostic.at(),
+            diagnostic.related(),
+            diagnostic.notes().stream().filter(note -> !note.name().equals(Scopes.NOT_PUT_BACK)).toList()));
   }
 
   private FinalReport finalReport() {

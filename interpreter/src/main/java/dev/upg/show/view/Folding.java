@@ -25,7 +25,8 @@ record Folding(boolean isLive) {
       case RunEvent.WaitEnded e -> run.startOf(e).filter(RunEvent.WaitStarted::detail).isPresent();
       case RunEvent.Said e -> isLive && e.isInSummary();
       // A loop inside a node's turn that takes the same node.
-      case RunEvent.NodeStarted e -> isLive && run.loop().filter(loop -> loop.has(e.node(), LiveLoop.State.AT_WORK)).isPresent();
+      case RunEvent.NodeStarted e ->
+        isLive && run.loop().filter(loop -> loop.has(e.node(), LiveLoop.State.AT_WORK)).isPresent();
       case RunEvent.GuardEntered e -> e.detail();
       case RunEvent.Sleeping e -> e.detail() && e.duration().compareTo(LONG_PAUSE) < 0;
       // The library's steps, such as hooks, have their own lines.

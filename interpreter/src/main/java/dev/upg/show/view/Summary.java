@@ -200,7 +200,8 @@ final class Summary {
       long notRestored = exits.stream().filter(exit -> !exit.succeeded()).count();
       boolean all = notRestored == 0;
       int count = exits.size();
-      var texts = exits.stream().filter(exit -> all || !exit.succeeded()).map(exit -> Words.textOr(exit.text(), exit.scope())).distinct().toList();
+      var texts = exits.stream().filter(exit -> all || !exit.succeeded())
+          .map(exit -> Words.textOr(exit.text(), exit.scope())).distinct().toList();
       var times = count == 1
           ? ""
           : all ? " (" + count + (screen.unicode() ? "×)" : "x)") : " (" + notRestored + " of " + count + ")";
