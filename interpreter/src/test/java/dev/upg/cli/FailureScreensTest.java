@@ -27,6 +27,7 @@ final class FailureScreensTest extends CommandsInFolder {
       probe problems(cluster: Cluster, excused: list<Member>) -> list<string> {
         let silent = cluster.where(node -> not has_process(node))
         return if silent.size() > 1 then ["no quorum"] else silent.where(node -> node not in excused).map(node -> "${node.name} is silent")
+          + (probe cluster[0] in "DIR" accept [0, 1] "cat trouble").lines
       }
       ## @disrupts
       action halt(cluster: Cluster, node: Member) { remote node in "DIR" on resume rerun "rm -f ${node.name}.up" }
@@ -112,6 +113,12 @@ final class FailureScreensTest extends CommandsInFolder {
     var screen = upgrade("", "stop");
     assertInOrder(screen, "MAY NOT BE SERVING", "m2, m3", "no quorum", "or stop?", "MAY NOT BE SERVING");
     assertFalse(screen.contains("serving without"), screen);
+  }
+
+  @Test
+  void serversThatAllRespondNeedNotServe() throws IOException {
+    write("m2.bad", "echo 1 > m2.up; echo 'no leader' > trouble");
+    assertInOrder(upgrade("", "stop"), "NOT HEALTHY, although all servers respond: no leader", "or stop?");
   }
 
   @Test

@@ -108,7 +108,7 @@ final class ResumeCommandTest extends CommandsInFolder {
     assertTrue(alone.out().contains("web-1: drained(node): set earlier"), alone.out());
 
     assertTrue(alone.out().contains("web-2: not touched"), alone.out());
-    assertTrue(run("show").out().contains("still set    drained(node)"), run("show").out());
+    assertTrue(run("show").out().contains("still set    web-1: drained(node)"), run("show").out());
     assertEquals(Exit.STOPPED, new Session(folder).answering("n").run("abort", "--accept-changes").code());
     var settled = new Session(folder).answering("y").run("abort", "--accept-changes");
     assertEquals(Exit.FINE, settled.code(), settled.toString());

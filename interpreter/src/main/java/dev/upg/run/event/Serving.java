@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * @param responding the servers that reported their version
  * @param silent the others
- * @param otherProblems those of the health check that excuses the silent servers; empty if the module has no such check
+ * @param otherProblems those of the health check that excuses the silent servers, if any; empty if the module has no such check
  */
 public record Serving(Instant at, List<String> responding, List<String> silent, Optional<List<String>> otherProblems) {
   public Serving {

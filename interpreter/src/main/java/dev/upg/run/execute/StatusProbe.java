@@ -84,7 +84,7 @@ final class StatusProbe implements HealthCheck {
           field(server, "version") instanceof Value.None ? "" : field(server, "version").show());
     }
     // The library of an older run has no such field.
-    otherProblems = status.get("other_problems") instanceof Value.Items problems
+    otherProblems = status.get(found.containsValue("") ? "other_problems" : "problems") instanceof Value.Items problems
         ? Optional.of(problems.values().stream().map(Value::show).toList())
         : Optional.empty();
     versions = found;

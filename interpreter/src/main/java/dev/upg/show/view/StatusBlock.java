@@ -75,21 +75,26 @@ public final class StatusBlock {
   private void serving(Serving found, ZoneId zone) {
     var silent = Cells.oneLine(Names.of(found.silent(), MAY_BE_DOWN));
     var time = " (" + Words.CLOCK.format(found.at().atZone(zone)) + ")";
-    if (found.silent().isEmpty()) {
-      row("cluster", "all servers respond" + time, Style.PLAIN);
+    var problems = found.otherProblems().orElse(List.of());
+    if (found.silent().isEmpty() && problems.isEmpty()) {
+      row("cluster", "serving: all servers respond, and the health check passes" + time, Style.GREEN);
+    } else if (found.silent().isEmpty()) {
+      row("cluster", "NOT HEALTHY, although all servers respond: " + first(problems) + time, Style.RED);
     } else if (found.responding().isEmpty()) {
       row("cluster", "NO SERVER RESPONDS to upg" + time, Style.RED);
     } else if (found.otherProblems().isEmpty()) {
       int all = found.responding().size() + found.silent().size();
       row("cluster", found.responding().size() + " of " + all + " servers respond; not " + silent + time, Style.RED);
-    } else if (found.otherProblems().get().isEmpty()) {
+    } else if (problems.isEmpty()) {
       row("cluster", "serving without " + silent + ": the rest passes the health check" + time, Style.YELLOW);
     } else {
-      var problems = found.otherProblems().get();
       row("cluster", "MAY NOT BE SERVING: no response from " + silent + ", and the rest fails the health check: "
-          + Cells.oneLine(problems.getFirst()) + (problems.size() > 1 ? Names.more(problems.size() - 1) : "") + time,
-          Style.RED);
+          + first(problems) + time, Style.RED);
     }
+  }
+
+  private static String first(List<String> problems) {
+    return Cells.oneLine(problems.getFirst()) + (problems.size() > 1 ? Names.more(problems.size() - 1) : "");
   }
 
   static List<String> lines(RunEvent.Observed observed, Screen screen, ZoneId zone) {
