@@ -110,7 +110,7 @@ class CommandTest {
     var out = new Session(folder).answering("stop").run("run", "a.upg", "--practice").seen();
     assertTrue(out.contains("end the practice run"), out);
     for (var text : List.of(out, new Session(folder).run("show").out())) {
-      assertTrue(text.contains("`upg resume` and `upg abort` don't apply to a practice run"), text);
+      assertTrue(text.contains("then run the same command again") && !text.contains("upg resume"), text);
     }
   }
 

@@ -21,7 +21,7 @@ final class FailureScreenTest {
     Files.write(folder.resolve("empty.tar"), new byte[10240]);
     var screen = fails("package.place(db[0], \"${db[0].home}/empty.tar\", into: db[0].home)");
     assertTrue(screen.matches("(?s).*A command failed on `a`\n  = stderr: +the archive is empty\n.*"), screen);
-    assertTrue(screen.contains("# unpack the package\n"), screen);
+    assertTrue(screen.contains("= command: unpack the package\n"), screen);
     assertFalse(screen.contains("new.part"), screen);
   }
 

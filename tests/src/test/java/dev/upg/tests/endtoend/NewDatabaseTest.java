@@ -69,7 +69,7 @@ final class NewDatabaseTest {
     expect(0, "", "new", "database", "kv");
     var seen = expect(1, "unknown setting cache_mode", "run", "kv/restart.upg", "--practice", "--fault",
         "never-starts");
-    assertTrue(seen.matches("(?s).*(db-\\d): was [\\d.]+, down\n.*\nhealth check FAILS: [^\n]*\\1.*"), seen);
+    assertTrue(seen.matches("(?s).*\nhealth check FAILS: [^\n]*(db-\\d).*\\1: down \\(was [\\d.]+\\)\n.*"), seen);
   }
 
   @ParameterizedTest

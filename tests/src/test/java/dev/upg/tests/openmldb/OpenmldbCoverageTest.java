@@ -22,7 +22,7 @@ class OpenmldbCoverageTest {
       "preflight", "versions", "prepare", "recover", "unrecovered", "verify", "conclude", "upgrade_to", "rollback_to",
       "restart_with", "await_health", "_job_is_down", "_job_settings", "_job_settings_of", "_check_next_start",
       "_check_hosts", "_job_down", "_job_nodes", "_job_label", "_job_version", "_job_problems", "_job_findings",
-      "_job_needs", "_leader_title", "_job_table",
+      "_job_needs", "_leader_title", "_role_title", "_job_table",
       "_interval", "_job_processes", "_stage", "_stop_problems", "_stop", "_install", "_start", "_observe",
       "try_release", "_check_program", "_staged_version", "component_of", "_running_backups", "_linked_members",
       "_peer_addresses");

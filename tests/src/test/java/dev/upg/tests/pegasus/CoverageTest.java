@@ -34,7 +34,7 @@ class CoverageTest {
       "_recorded_starts", "_window", "cluster_with", "_members", "running_version", "has_unread_config",
       "detach_config", "_start_server", "_await_replica_server", "_await_meta_server", "_await_collector",
       "_await_other_meta_servers", "_leads", "_needs_release", "roll", "_stop_problems", "_require_leader_last",
-      "_leader_title",
+      "_leader_title", "_role_title",
       "_require_other_meta_servers", "stop_process", "_allow_secondaries", "_ensure_drained", "_is_window_reopened",
       "_running_version", "_identify", "_reported_start",
       "stop_permanently", "_irreversible", "_configs_for", "_needs_config", "_plan_config_rollback",
