@@ -15,6 +15,8 @@ public final class AcceptOffers {
   private final Set<Offer> offers = ConcurrentHashMap.newKeySet();
 
   /**
+   * The findings of one refusal that can be accepted.
+   *
    * @param advice the line of the refusal that names the options. It links the offer to a failure
    * @param isEnough whether the refusal has no other findings
    */

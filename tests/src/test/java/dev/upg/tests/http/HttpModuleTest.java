@@ -105,7 +105,7 @@ class HttpModuleTest {
     try (var connector = new MachineConnector(SshOptions.ofUser())) {
       new Run(new Program(bound, Natives.all()), Cluster.of(connector), Clock.system(), event -> {
         switch (event) {
-          case RunEvent.Said(var at, var node, var text) -> said.add(text);
+          case RunEvent.Said(var at, var node, var text, _) -> said.add(text);
           case RunEvent.Failed(var at, var node, var diagnostic, var facts, var waiting) ->
             said.add("failed: " + diagnostic.title());
           default -> {

@@ -113,7 +113,7 @@ public record LibraryCase(Path file, String playbook) {
     // One node at a time, as cases say in which order a function asks.
     var run = new Run(new Program(bound, natives, 1), Cluster.of(connector), clock, event -> {
       switch (event) {
-        case RunEvent.Said(var at, var node, var text) -> said.add(text);
+        case RunEvent.Said(var at, var node, var text, _) -> said.add(text);
         case RunEvent.Failed(var at, var node, var diagnostic, var facts, var waiting) ->
           failed.add(diagnostic.toString());
         default -> {

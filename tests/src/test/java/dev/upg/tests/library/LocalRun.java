@@ -82,7 +82,7 @@ public final class LocalRun {
     try (var connector = new PreludeConnector(new MachineConnector(SshOptions.ofUser()), prelude)) {
       var outcome = new Run(new Program(bound, Natives.all()), Cluster.of(connector), Clock.system(), event -> {
         switch (event) {
-          case RunEvent.Said(var at, var node, var text) -> said.add(text);
+          case RunEvent.Said(var at, var node, var text, _) -> said.add(text);
           case RunEvent.Failed(var at, var node, var diagnostic, var facts, var waiting) -> failures.add(diagnostic);
           case RunEvent.CommandStarted(var at, var id, var node, var changing, var text, var input, var detail) when changing ->
             changes.add(text);
