@@ -95,7 +95,7 @@ final class HarmfulScopesTest extends CommandsInFolder {
     var result = operator("y").run("run", "a.upg", "-i", "hosts.ini");
     assertFalse(result.out().contains("failed") || result.out().contains("✗"), result.out());
     assertEnds(result, Exit.FINE,
-        "still set    alerts off");
+        "Still set while upg waits: alerts off");
     assertEquals("quiet fence move open (y) fence moved open loud", changes());
   }
 
