@@ -6,7 +6,7 @@ awk '/^Max open files/ { print "open_files=" ($5 + 0 > 0 && $5 < 100000 ? $5 : "
   tr '\n\0' ' \n' < cmdline
   echo --
   # Only root, or the process's own user outside a user namespace, can read its environment. The file's mode doesn't show that.
-  { tr '\n\0' ' \n' < environ || true; } 2>/dev/null | awk -F = '$1 != "" && $1 ~ ENVIRON["VARIABLES"] { print "-env:" $0 }'
+  if head -c 1 environ > /dev/null 2>&1; then tr '\n\0' ' \n' < environ | awk -F = '$1 != "" && $1 ~ ENVIRON["VARIABLES"] { print "-env:" $0 }'; fi
 } | awk '
   BEGIN { hidden = "pass|pwd|secret|token|cookie|credential|(key|auth)(=|$)|://[^/]*@" }
   function emit(name, value) {

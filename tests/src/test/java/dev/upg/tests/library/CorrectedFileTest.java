@@ -3,7 +3,7 @@ package dev.upg.tests.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.upg.Thorough;
+import dev.upg.Gate;
 import dev.upg.cli.Session;
 import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
@@ -34,7 +34,7 @@ class CorrectedFileTest extends ToyJobs {
   }
 
   @Test
-  @Thorough
+  @Gate
   void withoutATerminalTheAdviceIsEnough() throws IOException {
     assertEnds(session.run("resume"), Exit.REFUSED, " --accept-changes`");
     var resumed = session.run("resume", "--accept-changes");
@@ -43,14 +43,14 @@ class CorrectedFileTest extends ToyJobs {
   }
 
   @Test
-  @Thorough
+  @Gate
   void theEndOfTheInputIsNoAnswer() throws IOException {
     assertEnds(session.answering().run("resume"), Exit.REFUSED);
     assertEquals("", events());
   }
 
   @Test
-  @Thorough
+  @Gate
   void aFinishedServerGetsItOnRequestAndAfterTheRepair() throws IOException {
     assertEnds(session.run("resume", "--accept-changes", "--edited", "rerun"), 0);
     assertEquals("corrected", read("a/toy.conf"));
@@ -58,7 +58,7 @@ class CorrectedFileTest extends ToyJobs {
   }
 
   @Test
-  @Thorough
+  @Gate
   void aSecondTypoCanBeCorrectedToo() throws IOException {
     write("next", "typo");
     var again = session.run("resume", "--accept-changes");
@@ -71,7 +71,7 @@ class CorrectedFileTest extends ToyJobs {
   }
 
   @Test
-  @Thorough
+  @Gate
   void theQuestionStaysOneAfterAResumeWithoutTheCorrection() throws IOException {
     write("next", "first\ntypo\n");
     var unchanged = session.run("resume");

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.Thorough;
+import dev.upg.Gate;
 import dev.upg.cli.Session;
 import java.io.IOException;
 import java.util.List;
@@ -30,7 +30,7 @@ class PastAHookTest extends ToyJobs {
   }
 
   @Test
-  @Thorough
+  @Gate
   void aRollbackSkipsALocalHook() throws IOException {
     failOnB("before_each_local=" + NEEDS_SERVER);
     assertEnds(type(commands(session.run("rollback", "--yes")).getFirst(), ""), 0);
@@ -38,7 +38,7 @@ class PastAHookTest extends ToyJobs {
   }
 
   @Test
-  @Thorough
+  @Gate
   void aRollbackSkipsAHookWhoseProgramIsGone() throws IOException {
     shell("cp /bin/true tool");
     failOnB("before_each=DIR/tool");
@@ -49,7 +49,7 @@ class PastAHookTest extends ToyJobs {
   }
 
   @Test
-  @Thorough
+  @Gate
   void aRepairSkipsAHookForTheServerThatWasDown() throws IOException {
     kill("b");
     var failed = run("restart.upg", on("a,b", "before_each=" + NEEDS_SERVER));
@@ -59,7 +59,7 @@ class PastAHookTest extends ToyJobs {
 
   @ParameterizedTest
   @ValueSource(strings = {"after_each", "after_each_local"})
-  @Thorough
+  @Gate
   void anAbortSkipsAHookThatNeedsTheServer(String hook) throws IOException {
     failOnB(hook + "=" + NEEDS_SERVER);
     var skip = containing("skip_hooks", session.run("abort"));
@@ -72,7 +72,7 @@ class PastAHookTest extends ToyJobs {
   @ParameterizedTest
   @ValueSource(strings = {"before_each=false", "before_each_local=./lbb", "after_each=echo 'up",
       "after_each_local=false"})
-  @Thorough
+  @Gate
   void theFirstAdviceIsToCorrectAMistypedHook(String setting) throws IOException {
     var failed = upgrade(INSTALL, on("a,b", setting));
     var first = commands(failed).getFirst();
@@ -84,14 +84,14 @@ class PastAHookTest extends ToyJobs {
 
   @ParameterizedTest
   @ValueSource(strings = {"abort", "rollback"})
-  @Thorough
+  @Gate
   void theOtherCommandsCarryTheCorrection(String command) throws IOException {
     var failed = upgrade(INSTALL, on("a", "after_each_local=false"));
     assertEnds(type(containing(command, failed) + " --yes", "true"), 0);
   }
 
   @Test
-  @Thorough
+  @Gate
   void aRollbackThatFailsOnTheWaitingHookOffersItsCorrection() throws IOException {
     failOnB("after_each_local=test $VERSION = 1.0 || test $NODE = a");
     var failed = session.run("rollback", "--yes");
@@ -100,7 +100,7 @@ class PastAHookTest extends ToyJobs {
   }
 
   @Test
-  @Thorough
+  @Gate
   void aSkipDoesNotOutlastItsRun() throws IOException {
     assertEnds(upgrade(INSTALL, on("a", "before_each=" + NEEDS_SERVER, "skip_hooks=before_each:a")), 0);
     assertEnds(session.run("rollback", "--yes"), 0);
