@@ -32,7 +32,7 @@ final class BorrowedLock {
   private final boolean wasBorrowed;
   private boolean isOwn;
 
-  /** @param onTaken is told of each run that loses the cluster for good */
+  /** @param onTaken is called for each run whose lock is taken over */
   BorrowedLock(RunFiles run, Holder me, RunStore store, Consumer<Holder> onTaken) throws IOException {
     this.onTaken = onTaken;
     this.run = run;

@@ -54,7 +54,7 @@ record ClusterHold(Optional<ClusterLock> lock, BorrowedLock borrowed, LockNodes 
     });
   }
 
-  /** @param record what the run has come to: while that is half done, others are told and kept out */
+  /** @param record the state of the run. While it is half done, the lock reports that and refuses other runs */
   void end(RunRecord record, FrontEnd front) {
     boolean isStored = fencing.map(StoreFencing::finish).orElse(true);
     boolean hasSucceeded = record.state() == RunRecord.State.SUCCEEDED;
