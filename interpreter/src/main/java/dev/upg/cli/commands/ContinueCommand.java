@@ -59,7 +59,7 @@ abstract class ContinueCommand extends Subcommand {
 
   @Option(names = {"-i",
       "--inventory"}, paramLabel = "FILE", description = "For a run in a store: where its inventory is on this machine; may be repeated. "
-          + "Without a store: find the run of another directory that holds these nodes.")
+          + "Otherwise, or without RUN and `--cluster`: find the run that holds these nodes.")
   private List<Path> inventories = List.of();
 
   @Mixin
@@ -99,10 +99,11 @@ abstract class ContinueCommand extends Subcommand {
     }
     var given = nodes.settings(settings);
     return stores.use(environment, store -> {
-      if (inventories.isEmpty() || store.isShared()) {
-        return execute(store, name(store, run), given, givenUp);
+      var name = name(store, run);
+      if (inventories.isEmpty() || (store.isShared() && (name.isPresent() || store.cluster().isPresent()))) {
+        return execute(store, name, given, givenUp);
       }
-      return elsewhere(store, typed(given), run, name -> execute(store, Optional.of(name), given, givenUp));
+      return elsewhere(store, typed(given), run, found -> execute(store, Optional.of(found), given, givenUp));
     });
   }
 
@@ -111,7 +112,7 @@ abstract class ContinueCommand extends Subcommand {
     return typed;
   }
 
-  /** With {@code -i} and no store, the run is one of another directory. */
+  /** With {@code -i}, the lock on the nodes names the run: one of another directory, or any of a store. */
   int elsewhere(RunStore store, RunOptions typed, Optional<String> name, Takeover.Work<EarlierRuns.Unavailable> work)
       throws IOException, EarlierRuns.Unavailable {
     return new LockSearch(environment, typed, store).report();

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * {@code -i} on a command that continues a run, without a store: the nodes say where that run is.
+ * {@code -i} on a command that continues a run, which nothing else names: the nodes say where that run is.
  *
  * @param options as the operator has typed them, without a playbook
  */
@@ -48,7 +48,14 @@ public record LockSearch(Environment environment, RunOptions options, RunStore s
   public int report() throws IOException {
     try {
       var messages = search(ForeignLocks::describe);
-      return !messages.isEmpty() ? refuse(messages, Exit.REFUSED).status() : environment.refuse("""
+      if (!messages.isEmpty()) {
+        return refuse(messages, Exit.REFUSED).status();
+      }
+      if (store.isShared()) {
+        return environment.refuse("Found no lock on the nodes that responded: name the run, or pass `--cluster NAME`.\n"
+            + "upg: `upg runs" + store.option() + "` lists the runs.");
+      }
+      return environment.refuse("""
           Found no lock of another directory's run on the nodes that responded.
           upg: A run in this directory remembers its inventory; remove `-i`.
           upg: For any other, repeat the command where it started, or with its `--store URL`.""");

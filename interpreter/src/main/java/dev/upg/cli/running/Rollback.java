@@ -246,7 +246,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
         return planned == Exit.PROBLEMS ? Exit.REFUSED : planned;
       }
     } else {
-      preparation.display().progress(isFirst ? outline.text(own.get()) : "\n");
+      preparation.display().progress(isFirst ? outline.text(own.get(), serving(run)) : "\n");
     }
     if (!request.isConfirmed().get() && !isConfirmed(outline.question(), preparation.display(), run.record(), again)) {
       return Exit.REFUSED;
@@ -261,6 +261,13 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
       preparation.display().progress(rollback.needsAcceptance() ? unaccepted(again) : notStarted);
     }
     return status;
+  }
+
+  /** As the run has last found it. Empty once a rollback has returned a node. */
+  private List<String> serving(Continuation run) throws IOException {
+    return RolledBack.returned(run.folder()).isEmpty()
+        ? run.record().status().serving().map(display()::lines).orElse(List.of())
+        : List.of();
   }
 
   private static String unaccepted(String again) {

@@ -21,9 +21,11 @@ import java.util.stream.Collectors;
 record RollbackOutline(RollbackRequest request, List<Step> steps, List<ClusterStatus.Node> down) {
   private static final int TITLE = 13;
 
-  String text(Bound rollback) {
+  /** @param serving the rows that say whether the cluster was serving when the run ended */
+  String text(Bound rollback, List<String> serving) {
     var lines = new ArrayList<>(
         List.of(rollback.program().title() + ", planned from the record (`-v` plans each step)"));
+    lines.addAll(serving);
     var byProof = down.stream().collect(Collectors.partitioningBy(
         node -> node.detail().equals(Optional.of(ClusterStatus.Detail.DOWN)),
         Collectors.mapping(ClusterStatus.Node::title, Collectors.toList())));

@@ -24,11 +24,13 @@ import dev.upg.run.clock.Clock;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.event.Serving;
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.FailurePolicy;
 import dev.upg.run.execute.Run;
 import dev.upg.show.view.CauseText;
 import dev.upg.show.view.RunLog;
+import dev.upg.show.view.StatusBlock;
 import dev.upg.show.view.TextView;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -77,6 +79,11 @@ abstract sealed class RunDisplay {
 
   /** Something to read while it takes a moment; no program needs it. */
   void progress(String text) {}
+
+  /** For a text of {@link #progress}. */
+  final List<String> lines(Serving serving) {
+    return StatusBlock.lines(serving, environment.errScreen(options.policy().colour()), ZoneId.systemDefault());
+  }
 
   /** The limit is upg's own, as in a rollback, and needs no warning. */
   void limitIsImplied() {}

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the unfinished runs of other directories and machines by their locks. Changes nothing. Nodes that don't respond are left out. */
@@ -74,7 +73,8 @@ public final class ForeignLocks {
 
   /** One message for each run. */
   public List<Diagnostic> describe() throws IOException {
-    var own = store.list("").stream().map(RunFiles::name).collect(Collectors.toSet());
+    // A store has the runs of many clusters, so the operator may not know its own either.
+    var own = store.isShared() ? List.<String>of() : store.list("").stream().map(RunFiles::name).toList();
     return locks().values().stream()
         .filter(held -> !own.contains(held.holder().run()) && !LockHolderState.isOver(held.holder(), store))
         .map(held -> HeldCluster.told(held, advice)).toList();

@@ -9,10 +9,8 @@ import dev.upg.run.eval.NativeFunction;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Cluster;
-import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.Run;
 import dev.upg.run.execute.Schedule;
-import dev.upg.run.history.OpenScope;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.HeldJournal;
@@ -37,7 +35,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** A run, a resume or an abort, from the bound program to its end: checks what has changed, opens the journal, takes the lock, executes. */
 public final class RunSession {
@@ -53,6 +50,7 @@ public final class RunSession {
   private final Clock clock;
   private final FrontEnd front;
   private final AmbiguousEdits ambiguous;
+  private final ChangeReview review;
   /** Present if earlier processes have used it. It is derived while this one prepares. */
   private final Optional<RunKey> key;
 
@@ -71,6 +69,7 @@ public final class RunSession {
     this.clock = clock;
     this.front = front;
     this.ambiguous = new AmbiguousEdits(front);
+    this.review = new ChangeReview(request, front, clock);
     this.key = continuation.map(Continuation::contents)
         .filter(journal -> !bound.secrets().isEmpty() && journal.entries().stream().anyMatch(RunKey::isUsedBy))
         .map(journal -> new RunKey(bound.secrets(), Optional.of(journal.opened())));
@@ -99,7 +98,7 @@ public final class RunSession {
         throw new Refused(closed.get());
       }
       key.ifPresent(RunKey::prepare);
-      requireSameInputs();
+      review.requireSameInputs();
       requireSameRun();
       // This comes before the journal is opened: reading that one would release its file lock.
       var halfDone = halfDone();
@@ -204,7 +203,7 @@ public final class RunSession {
         }
       }
       front.activity("Checking the nodes for changes by other runs");
-      requireStillWanted(hold, journal);
+      review.requireStillWanted(hold, journal);
     } catch (Refused | InterruptedException e) {
       journal.refused();
       throw e;
@@ -229,7 +228,7 @@ public final class RunSession {
   /** On another machine, the same host names may lead to another cluster. An unfinished run has left its lock on the right one. */
   private void requireSameCluster(StoreFencing fencing, RunRecord record) throws InterruptedException, Refused {
     if (!fencing.inspectLocks() && record.isHalfDone() && !TakenOver.isSaid(record.folder())) {
-      requireApproval("These nodes don't have the lock of run " + record.folder().name(),
+      review.require("These nodes don't have the lock of run " + record.folder().name(),
           List.of("they may belong to another cluster, the lock was removed, or the store has lost the end of the run"),
           "Check the inventory, the SSH configuration and the nodes, then continue anyway with `--accept-changes`.");
     }
@@ -241,7 +240,7 @@ public final class RunSession {
     try {
       var before = continuation.orElseThrow();
       var now = fencing.recover() ? before.readAgain() : before;
-      requireApproval("The journal in the store may be incomplete", fencing.missingEntries().stream().toList(),
+      review.require("The journal in the store may be incomplete", fencing.missingEntries().stream().toList(),
           "A failover or a restored backup can cause this, and completed commands may run again.\n"
               + "upg: Check the nodes, then continue anyway with `--accept-changes`.");
       return RunJournal.resume(now, journal.file(), request.facts(), accepted(now), writer);
@@ -370,79 +369,5 @@ public final class RunSession {
   private Optional<AcceptedChanges> accepted(Continuation run) throws Refused, InterruptedException {
     return AcceptedChanges.of(run, bound, request.facts(), request.directory().resolve(request.playbook()), clock.now(),
         ambiguous);
-  }
-
-  private void requireSameInputs() throws InterruptedException, Refused {
-    var corrected = continuation.flatMap(going -> CorrectedFiles.of(going, bound));
-    if (corrected.isPresent()) {
-      corrected.get().requireApproval(front.person());
-    } else {
-      requireApproval("The playbook or its inputs changed since the run started", differences(),
-          "Undo the changes, or continue anyway with `--accept-changes`.");
-    }
-  }
-
-  /** Of files whose changes are accepted, the run itself tells each changed statement. */
-  private List<String> differences() {
-    return continuation.map(going -> going.differences(bound).stream().filter(line -> !going.acceptChanges() || !line
-        .startsWith(RunIdentity.FILE)).toList())
-        .or(() -> request.rollsBack().map(undone -> undone.run().differences(undone.bound()))).orElse(List.of());
-  }
-
-  /** What other runs did to the nodes of a run that is continued or rolled back; an abort that has nothing to restore can't undo it. */
-  private void requireStillWanted(ClusterHold hold, RunJournal journal) throws InterruptedException, Refused {
-    var own = journal.earlier();
-    var undone = continuation.isEmpty() ? request.rollsBack() : Optional.<RolledBack>empty();
-    if (continuation
-        .map(run -> run.aborting() && own.scopes().isEmpty() && own.inherited().isEmpty() && own.cut().isEmpty())
-        .orElse(undone.isEmpty())) {
-      return;
-    }
-    var record = undone.map(earlier -> earlier.run().record()).orElse(own);
-    var later = LaterChanges.of(hold.nodes()::lastChanges, record.folder().name(),
-        undone.isPresent() || record.processes().isEmpty() ? record.opened().at() : record.processes().getLast().at(),
-        clock);
-    later.values().removeIf(change -> CopiedRun.isOriginal(change.holder(), record));
-    undone.ifPresent(
-        earlier -> later.entrySet()
-            .removeIf(change -> earlier.expects(change.getValue().holder(), change.getKey(), request.store())));
-    try {
-      requireApproval("Other runs changed this cluster after run " + record.folder().name() + " started",
-          LaterChanges.told(later, request.store()),
-          "Continuing may undo their changes. "
-              + "Review them with `upg show" + (request.store().isShared() ? " RUN" + request.store().option() : "")
-              + "`, then continue anyway with `--accept-changes`.");
-    } catch (Throwable e) {
-      hold.endUnused(own, later.keySet());
-      throw e;
-    }
-  }
-
-  /**
-   * If something has changed, {@code --accept-changes} or the operator must approve. The changes are shown either way.
-   *
-   * @param title what kind of changes they are
-   * @param remedy what to do about them; for those whom nobody can ask
-   */
-  private void requireApproval(String title, List<String> changes, String remedy) throws InterruptedException, Refused {
-    if (changes.isEmpty()) {
-      return;
-    }
-    var told = title + ":\n  " + String.join("\n  ", changes);
-    if (continuation.or(() -> request.rollsBack().map(RolledBack::run)).filter(Continuation::acceptChanges)
-        .isPresent()) {
-      front.hint(told);
-      return;
-    }
-    var stillSet = continuation.stream().flatMap(run -> run.record().openScopes(OpenScope::brief).stream())
-        .map(setting -> "\nStill set: " + setting).collect(Collectors.joining());
-    try {
-      if (!front.person().confirm(told + stillSet + "\nContinue anyway?")) {
-        throw new Refused(RunResult.REFUSED);
-      }
-    } catch (Confirmation.CannotAsk e) {
-      front.error(told + "\nupg: " + remedy);
-      throw new Refused(RunResult.UNACCEPTED);
-    }
   }
 }

@@ -22,6 +22,7 @@ final class RunStatus implements EventListener {
   /** By node: the step that it is in; may be empty. */
   private final Map<String, String> nodes = new LinkedHashMap<>();
   private final List<RunEvent.ScopeEntered> scopes = new ArrayList<>();
+  private boolean isAtPrompt;
 
   @Override
   public synchronized void on(RunEvent event) {
@@ -32,6 +33,8 @@ final class RunStatus implements EventListener {
       case RunEvent.StepEnded e -> e.node().ifPresent(node -> nodes.replace(node, ""));
       case RunEvent.ScopeEntered e -> scopes.add(e);
       case RunEvent.ScopeLeft e -> leave(e);
+      case RunEvent.Asked e -> isAtPrompt = e.person();
+      case RunEvent.Decided _ -> isAtPrompt = false;
       default -> {
       }
     }
@@ -44,6 +47,9 @@ final class RunStatus implements EventListener {
 
   synchronized String text() {
     var parts = new ArrayList<String>();
+    if (isAtPrompt) {
+      parts.add("waiting at the failure prompt");
+    }
     nodes.forEach((node, step) -> parts.add(node + step));
     if (!scopes.isEmpty()) {
       parts.add("set: "

@@ -72,6 +72,13 @@ public final class StatusBlock {
     return block.lines;
   }
 
+  /** The row that says whether the cluster was serving, with the time of that check. */
+  public static List<String> lines(Serving serving, Screen screen, ZoneId zone) {
+    var block = new StatusBlock(screen);
+    block.serving(serving, zone);
+    return block.lines;
+  }
+
   private void serving(Serving found, ZoneId zone) {
     var silent = Cells.oneLine(Names.of(found.silent(), MAY_BE_DOWN));
     var time = " (" + Words.CLOCK.format(found.at().atZone(zone)) + ")";

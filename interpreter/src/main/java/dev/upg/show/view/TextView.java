@@ -48,9 +48,6 @@ public final class TextView implements EventListener {
     static final Keys NONE = new Keys(false, false, false, false);
   }
 
-  /** @param row where it begins in the transcript */
-  private record Prompted(Cause cause, int row, boolean isAnswered) {}
-
   private final PrintWriter out;
   private final Screen screen;
   private final ZoneId zone;
@@ -63,10 +60,7 @@ public final class TextView implements EventListener {
   private final Summary summary;
   private final Transcript lines;
   private Supplier<DownNow> down = () -> DownNow.NONE;
-  /** The cause that the last prompt was about, until something other than its answer may have covered it. */
-  private Optional<Prompted> prompted = Optional.empty();
-  /** On a terminal, the failures for which something is being restored. A prompt or the summary shows them, unless the playbook handles them. */
-  private final List<RunEvent.Restoring> unexplained = new ArrayList<>();
+  private final ShownCauses causes = new ShownCauses();
   private boolean away;
   private int stops;
   private boolean isUnchanged;
@@ -126,8 +120,7 @@ public final class TextView implements EventListener {
 
   /** Puts a question at the end of what is shown; the live lines stay away until {@link #answered}. */
   public synchronized void ask(String prompt) {
-    // A second question may follow a shell, whose rows aren't counted.
-    prompted = prompted.filter(last -> !last.isAnswered).map(last -> new Prompted(last.cause, last.row, true));
+    causes.questionAsked();
     lines.ask(prompt);
     out.flush();
   }
@@ -187,7 +180,7 @@ public final class TextView implements EventListener {
 
   private void show(RunEvent event) {
     boolean isHidden = folding.hides(event, live, lines.lastLine()) && verbosity == 0;
-    explain(event);
+    causes.outlivedBy(event).forEach(this::restoring);
     switch (event) {
       case RunEvent.WaitEnded e when isHidden -> waits.ended(e.id());
       case RunEvent e when isHidden -> {
@@ -240,7 +233,7 @@ public final class TextView implements EventListener {
         lines.line(e.at(), e.node(), Mark.DONE, Style.GREEN, "guard " + Cells.oneLine(e.condition()));
       case RunEvent.GuardBroken e -> broken(e);
       case RunEvent.Said e -> said(e);
-      case RunEvent.Restoring e when screen.live() && verbosity == 0 -> unexplained.add(e);
+      case RunEvent.Restoring e when screen.live() && verbosity == 0 -> causes.holdBack(e);
       case RunEvent.Restoring e -> restoring(e);
       // The summary ends with the failure that ends the run.
       case RunEvent.Failed e when e.node().isPresent() || verbosity > 0 -> {
@@ -274,37 +267,18 @@ public final class TextView implements EventListener {
     return Words.textOr(verbosity == 0 || text.isEmpty() ? text : text + " [" + source + "]", source);
   }
 
-  /** Shows a failure that the run has outlived, and forgets one that is about to be shown whole. */
-  private void explain(RunEvent event) {
-    switch (event) {
-      case RunEvent.Asked e ->
-        unexplained.removeIf(held -> held.node().isEmpty() || e.node().isEmpty() || held.node().equals(e.node()));
-      case RunEvent.Failed e -> unexplained.removeIf(held -> e.node().isEmpty() || held.node().equals(e.node()));
-      case RunEvent.NodeStarted _,RunEvent.RunEnded _,RunEvent.StopAsked _ -> showUnexplained();
-      case RunEvent.NodeEnded e when e.succeeded() && !e.helper() -> showUnexplained();
-      default -> {
-      }
-    }
-  }
-
-  private void showUnexplained() {
-    unexplained.forEach(this::restoring);
-    unexplained.clear();
-  }
-
   /** The state of the cluster comes first, then the cause. The prompt adds what can be typed. */
   private void asked(RunEvent.Asked e) {
     var state = e.status().map(status -> StatusBlock.beforePrompt(status, screen, zone)).orElse(List.of());
     lines.blank();
     state.forEach(lines::print);
     lines.blank();
-    prompted = Optional.of(new Prompted(Cause.of(e.diagnostic()), lines.rows(), false)).filter(_ -> e.person());
+    causes.prompted(e, lines.rows());
     failure(new RunEvent.Failed(e.at(), e.node(), e.diagnostic()), state.size() + 1, e.person() ? PROMPT_ROWS : 1);
   }
 
   private OptionalInt rowsSince(Cause cause) {
-    return prompted.filter(last -> screen.live() && last.cause.advice().toList().equals(cause.advice().toList()))
-        .map(last -> OptionalInt.of(lines.rows() - last.row)).orElse(OptionalInt.empty());
+    return screen.live() ? causes.rowsSince(cause, lines.rows()) : OptionalInt.empty();
   }
 
   private void failure(RunEvent.Failed e, int above, int below) {

@@ -172,7 +172,10 @@ public abstract sealed class HostFailure extends Exception {
     /** @param ended whether the process group is known to be gone */
     public TimedOut(String host, Duration timeout, boolean ended) {
       super(host, "The command timed out" + (ended ? " and was killed" : " and could not be killed"),
-          "Find out why it hangs, or increase its `timeout`.", null);
+          ended
+              ? "Find out why it hangs, or increase its `timeout`."
+              : "The host may be down or cut off. If it responds, find out why the command hangs.",
+          null);
       this.timeout = timeout;
       this.ended = ended;
     }

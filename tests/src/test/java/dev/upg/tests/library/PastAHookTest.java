@@ -20,21 +20,20 @@ class PastAHookTest extends ToyJobs {
   private static final String ENABLE = "after_each_local=echo enable-$NODE >> DIR/events";
 
   @Test
-  void aRollbackSkipsAHookOnlyForTheServerThatIsDown() throws IOException {
+  void aRollbackContinuesPastAHookOnlyForTheServerThatIsDown() throws IOException {
     failOnB("before_each=" + NEEDS_SERVER, ENABLE);
-    var refused = session.run("rollback", "--yes");
-    assertEquals("resume --set 'skip_hooks=before_each:b' --accept-changes", commands(refused).getFirst());
-    assertEquals("", events(), "the server that is down must not be enabled");
-    assertEnds(type(commands(refused).getFirst(), ""), 0, "`before_each` for b, which is in `skip_hooks`");
+    assertEnds(session.run("rollback", "--yes"), 0, "`before_each` for b, which was down");
     assertEquals("start-b enable-b hook-a stop-a start-a enable-a enable-b", events());
   }
 
   @Test
   @Gate
-  void aRollbackSkipsALocalHook() throws IOException {
-    failOnB("before_each_local=" + NEEDS_SERVER);
-    assertEnds(type(commands(session.run("rollback", "--yes")).getFirst(), ""), 0);
-    assertEquals("start-b hook-a stop-a start-a", events());
+  void aRollbackStopsAtAFailingHookOfAServerThatRunsAgain() throws IOException {
+    failOnB("before_each_local=test ! -e DIR/dead");
+    shell("touch dead; rm b/broken-2.0; cd b; sh start");
+    write("events", "");
+    assertTrue(containing("skip_hooks", session.run("rollback", "--yes")).contains("before_each_local:b"));
+    assertEquals("", events());
   }
 
   @Test
