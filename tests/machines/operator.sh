@@ -5,7 +5,7 @@
 # Parameters that every command needs, such as passwords, come from values.yml.
 start_upg() {
   local options=(--ssh-config ssh_config)
-  [[ $1 == resume || $1 == abort || $1 == rollback ]] || options+=("${PLAYBOOK:-$HERE/../../playbooks/$DATABASE/${JOB:-upgrade}.upg}" -i inventory.ini)
+  [[ $1 == resume || $1 == abort || $1 == rollback ]] || options+=("${PLAYBOOK:-$HERE/../../playbooks/${PLAYBOOKS:-$DATABASE}/${JOB:-upgrade}.upg}" -i inventory.ini)
   [[ ! -e values.yml ]] || options+=(--set-file values.yml)
   echo "\$ upg $*"
   : > screen

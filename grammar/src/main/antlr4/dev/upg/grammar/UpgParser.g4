@@ -15,7 +15,7 @@ item
   | MODULE name=identifier                                                     # moduleItem
   | USE (path=template | name=identifier) (AS alias=identifier)?               # useItem
   | IMPLEMENTS (path=template | name=identifier) (AS alias=identifier)? bindings? # implementsItem
-  | INVENTORY inventoryBody                                                    # inventoryItem
+  | INVENTORY APART? inventoryBody                                             # inventoryItem
   | declaration                                                                # declarationItem
   | statement                                                                  # statementItem
   ;
@@ -27,7 +27,7 @@ binding: member=identifier ASSIGN target=identifier;
 // ---- declarations
 
 declaration
-  : PARAM name=identifier (COLON type (ASSIGN defaultValue=expression)? | FROM type) # paramDeclaration
+  : PARAM name=identifier (COLON type (ASSIGN defaultValue=expression)? | FROM type (AS prefix=identifier)?) # paramDeclaration
   | RECORD name=identifier fields                                              # recordDeclaration
   | TYPE name=identifier ASSIGN type                                           # aliasDeclaration
   | NATIVE kind=(FUN | PROBE | ACTION) name=identifier typeVariables? parameters (ARROW result=type)? onResume? # nativeDeclaration

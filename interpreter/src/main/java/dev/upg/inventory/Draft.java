@@ -6,6 +6,7 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.Span;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,7 @@ final class Draft {
       });
       group.add(node);
       node.settings.addAll(settings.values());
+      node.listedWith.computeIfAbsent(group.name, _ -> new ArrayList<>()).addAll(settings.values());
     }
   }
 

@@ -19,12 +19,20 @@ final class Resolver {
   private final List<VariableFiles> files;
   private final InventoryUse use;
   private final ProjectSettings project;
+  /** The groups whose variables are left out. */
+  private final Set<String> hidden;
   private final Map<String, List<String>> members = new LinkedHashMap<>();
   private final Map<DraftGroup, Integer> depths = new HashMap<>();
   private final Map<String, List<FileVariables>> groupFiles = new HashMap<>();
 
   /** @param files those of each folder, the strongest last */
   Resolver(Draft draft, List<VariableFiles> files, InventoryUse use, ProjectSettings project) {
+    this(draft, files, use, project, Set.of());
+  }
+
+  private Resolver(Draft draft, List<VariableFiles> files, InventoryUse use, ProjectSettings project,
+      Set<String> hidden) {
+    this.hidden = hidden;
     this.use = use;
     this.project = project;
     this.draft = draft;
@@ -62,7 +70,7 @@ final class Resolver {
     draft.groups.forEach((name, group) -> descendants.put(name,
         group.withDescendants().stream().map(part -> part.name).collect(Collectors.toSet())));
     return new Inventory(List.copyOf(nodes.values()), groups, descendants, file, project.summary(),
-        () -> new Resolver(draft, files, use, project).resolve(file), List.of());
+        others -> new Resolver(draft, files, use, project, others).resolve(file), List.of());
   }
 
   /** {@code ungrouped} has exactly the nodes that no other group has, wherever their lines stood. */
@@ -100,7 +108,7 @@ final class Resolver {
 
   private FileVariables written(DraftNode node) {
     var effective = new FileVariables();
-    var groups = groupsOf(node);
+    var groups = groupsOf(node).stream().filter(group -> !hidden.contains(group.name)).toList();
     groups.forEach(group -> effective.settings().addAll(group.settings));
     groupFiles.get(Draft.ALL).forEach(effective::add);
     for (int folder = 0; folder < files.size(); folder++) {
@@ -108,9 +116,16 @@ final class Resolver {
         effective.add(groupFiles.get(group.name).get(folder));
       }
     }
-    effective.settings().addAll(node.settings);
+    effective.settings().addAll(ownSettings(node));
     files.forEach(folder -> effective.add(folder.read("host_vars", node.name)));
     return effective;
+  }
+
+  /** A node has one address, whichever of its entries describes it. */
+  private List<Setting> ownSettings(DraftNode node) {
+    var foreign = hidden.stream().flatMap(group -> node.listedWith.getOrDefault(group, List.of()).stream())
+        .filter(setting -> !Set.of("ansible_host", "ansible_ssh_host").contains(setting.name())).toList();
+    return node.settings.stream().filter(setting -> !foreign.contains(setting)).toList();
   }
 
   private Map<String, Setting> effective(List<Setting> written) {

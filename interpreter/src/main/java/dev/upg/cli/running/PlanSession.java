@@ -16,6 +16,7 @@ import dev.upg.run.bind.Bound;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.eval.Program;
+import dev.upg.run.event.HostState;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.history.RunRecord;
@@ -94,6 +95,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
       }
       var probes = new AtomicInteger();
       var findings = JsonNodeFactory.instance.objectNode();
+      var hosts = new ArrayList<HostState>();
       var stores = target.practice().isPresent()
           ? List.<RunStore>of()
           : List.of(store, new FolderStore(environment.directory()));
@@ -103,6 +105,10 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
           connector, preparation.clock(), event -> {
             if (event instanceof RunEvent.CommandStarted probe) {
               environment.activity().show("Planning: probe " + probes.incrementAndGet() + ", on " + probe.node());
+            }
+            if (event instanceof RunEvent.Hosts table) {
+              hosts.addAll(table.hosts());
+              findings.set("hosts", JsonEvents.CODEC.write(JsonEvents.EVENT, event).get("hosts"));
             }
             if (event instanceof RunEvent.Finding || event instanceof RunEvent.Accepted) {
               findings.withArray(event instanceof RunEvent.Finding ? "findings" : "accepted")
@@ -115,7 +121,7 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
       if (!signals.attach(run)) {
         return Exit.STOPPED;
       }
-      var foreseen = options.policy().format() == Format.json ? run.execute() : print(run, bound, target);
+      var foreseen = options.policy().format() == Format.json ? run.execute() : print(run, bound, target, hosts);
       environment.activity().show("Estimating the duration");
       Acceptances.unused(bound, findings.path("accepted").findValuesAsString("code"))
           .forEach(unused -> environment.err().println("upg: " + unused));
@@ -141,14 +147,15 @@ public record PlanSession(Environment environment, RunOptions options, Optional<
     }
   }
 
-  private Planning.Result print(Planning run, Bound bound, RunTarget target) {
+  /** @param hosts is filled while the plan is made */
+  private Planning.Result print(Planning run, Bound bound, RunTarget target, List<HostState> hosts) {
     var text = environment.out();
     text.println(bound.program().title());
     target.practice().ifPresent(text::println);
     text.println();
     text.flush();
     var foreseen = run.execute();
-    PlanText.lines(foreseen.plan(), environment.outScreen(options.policy().colour()), isVerbose())
+    PlanText.lines(foreseen.plan(), hosts, environment.outScreen(options.policy().colour()), isVerbose())
         .forEach(text::println);
     text.flush();
     return foreseen;

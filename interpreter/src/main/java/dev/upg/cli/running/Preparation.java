@@ -30,6 +30,7 @@ import dev.upg.practice.FastConnector;
 import dev.upg.run.bind.Acceptances;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
+import dev.upg.run.bind.PrefixedSettings;
 import dev.upg.run.bind.SecretVariables;
 import dev.upg.run.clock.Clock;
 import dev.upg.run.session.RolledBack;
@@ -229,8 +230,8 @@ public record Preparation(Environment environment, RunOptions options, Parts par
       Diagnostics diagnostics) {
     var settings = new LinkedHashMap<>(target.settings());
     options.settingsFile()
-        .ifPresent(file -> settings.putAll(inputs.settings.get(file, diagnostics,
-            problems -> SettingsFile.read(file, environment.directory(), keys, problems))));
+        .ifPresent(file -> settings.putAll(PrefixedSettings.flattened(inputs.settings.get(file, diagnostics,
+            problems -> SettingsFile.read(file, environment.directory(), keys, problems)), program)));
     settings.putAll(given(program));
     warnOfShownSecrets(program, options.settings().keySet(), environment);
     return settings;

@@ -16,13 +16,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A playbook that checks, with what the checker found out about it. Nothing else can be run. */
 public final class CheckedProgram {
   private final CheckedModule module;
   private final Map<String, Parameter> parameters;
-  private final Map<String, Type.RecordOf> sets;
+  private final Map<Declaration.ParamSet, Type.RecordOf> sets;
   private final Map<String, Group> groups;
   private final boolean hasOtherLibrary;
 
@@ -67,9 +69,9 @@ public final class CheckedProgram {
   }
 
   CheckedProgram(CheckedModule module, Map<String, Parameter> parameters,
-      Map<String, Type.RecordOf> sets, Map<String, Group> groups, boolean hasOtherLibrary) {
+      Map<Declaration.ParamSet, Type.RecordOf> sets, Map<String, Group> groups, boolean hasOtherLibrary) {
     this.hasOtherLibrary = hasOtherLibrary;
-    this.sets = Map.copyOf(sets);
+    this.sets = new LinkedHashMap<>(sets);
     this.module = module;
     this.parameters = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
     this.groups = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(groups));
@@ -105,10 +107,11 @@ public final class CheckedProgram {
     var variables = new LinkedHashMap<String, V>();
     parameters.values().stream().filter(one -> one.source.isEmpty())
         .forEach(one -> variables.put(one.name, value.apply(one)));
-    sets.forEach((name, type) -> {
+    sets.forEach((set, type) -> {
       var fields = new LinkedHashMap<String, V>();
-      type.fields().forEach(field -> fields.put(field.name(), value.apply(parameters.get(field.name()))));
-      variables.put(name, record.apply(type.name(), fields));
+      type.fields()
+          .forEach(field -> fields.put(field.name(), value.apply(parameters.get(set.parameter(field.name())))));
+      variables.put(set.name().text(), record.apply(type.name(), fields));
     });
     return variables;
   }
@@ -119,14 +122,17 @@ public final class CheckedProgram {
         .flatMap(scope -> scope.marks().get(Mark.Kind.CURRENT).stream()
             .flatMap(mark -> scope.signature().parameters().stream().filter(one -> mark.words().contains(one.name()))))
         .map(Signature.Parameter::type).toList();
-    return sets.values().stream().filter(types::contains).flatMap(set -> set.fields().stream())
-        .map(Signature.Parameter::name).toList();
+    return parametersOfSets(types::contains).toList();
   }
 
   /** Whether a set takes this parameter's value. */
   public boolean isInSet(String parameter) {
-    return sets.values().stream()
-        .anyMatch(type -> type.fields().stream().anyMatch(field -> field.name().equals(parameter)));
+    return parametersOfSets(_ -> true).anyMatch(parameter::equals);
+  }
+
+  private Stream<String> parametersOfSets(Predicate<Type> isWanted) {
+    return sets.entrySet().stream().filter(set -> isWanted.test(set.getValue()))
+        .flatMap(set -> set.getValue().fields().stream().map(field -> set.getKey().parameter(field.name())));
   }
 
   /** Its inventory groups by name. */

@@ -71,12 +71,13 @@ final class ParameterChecker {
     int at = declaration.fields().stream().map(field -> field.name().text()).toList().indexOf(name);
     var field = declaration.fields().get(at);
     requirePassable(type, set.type(), "the field `" + name + "`");
-    var parameter = all.computeIfAbsent(name,
-        any -> own.getOrDefault(name, new CheckedProgram.Parameter(name, type, field.defaultValue(),
+    var parameter = all.computeIfAbsent(set.parameter(name),
+        typed -> own.getOrDefault(typed, new CheckedProgram.Parameter(typed, type, field.defaultValue(),
             declaration.fieldDocs().get(at), set.type().span(), Optional.of(record.module()))));
     if (!Types.accepts(type, parameter.type())) {
       context.report(Diagnostic
-          .error(Code.WRONG_TYPE, "The parameter `" + name + "` doesn't fit `" + record.qualifiedName() + "`",
+          .error(Code.WRONG_TYPE,
+              "The parameter `" + parameter.name() + "` doesn't fit `" + record.qualifiedName() + "`",
               parameter.span(),
               TypeErrors.expected(type, parameter.type()))
           .related(field.span(), "this field takes its value"));
@@ -105,9 +106,9 @@ final class ParameterChecker {
   }
 
   /** Only for a playbook without errors. */
-  Map<String, Type.RecordOf> sets() {
-    var records = new LinkedHashMap<String, Type.RecordOf>();
-    sets.forEach((set, type) -> records.put(set.name().text(), (Type.RecordOf) type));
+  Map<Declaration.ParamSet, Type.RecordOf> sets() {
+    var records = new LinkedHashMap<Declaration.ParamSet, Type.RecordOf>();
+    sets.forEach((set, type) -> records.put(set, (Type.RecordOf) type));
     return records;
   }
 }

@@ -56,7 +56,8 @@ final class DeclarationBuilder extends Family {
     var type = types.build(context.type());
     var doc = docs.aboveOrTrailing(span(context));
     return context.FROM() != null
-        ? new Declaration.ParamSet(span(context), name(context.name), type, doc)
+        ? new Declaration.ParamSet(span(context), name(context.name), type,
+            Optional.ofNullable(context.prefix).map(prefix -> name(prefix)), doc)
         : new Declaration.Param(span(context), name(context.name), type, expressions.optional(context.defaultValue),
             doc);
   }

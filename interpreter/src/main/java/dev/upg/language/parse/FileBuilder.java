@@ -153,7 +153,7 @@ final class FileBuilder extends Family {
       inventory = block;
     }
     block.inventoryBody().group().stream().filter(group -> group.exception == null).map(declarationBuilder::group)
-        .forEach(groups::add);
+        .map(group -> block.APART() == null ? group : group.apart()).forEach(groups::add);
     return true;
   }
 

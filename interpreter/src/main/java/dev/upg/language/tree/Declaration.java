@@ -17,7 +17,12 @@ public sealed interface Declaration extends Node {
         Declaration {}
 
   /** {@code param name from Record}: each field of the record is a parameter, and the name holds their values. */
-  record ParamSet(Span span, Name name, TypeName type, String doc) implements Declaration {}
+  record ParamSet(Span span, Name name, TypeName type, Optional<Name> prefix, String doc) implements Declaration {
+    /** The name that the operator sets for a field. */
+    public String parameter(String field) {
+      return prefix.map(word -> word.text() + ".").orElse("") + field;
+    }
+  }
 
   /**
    * {@code probe name = module.target}: another name for a function or scope.
@@ -92,12 +97,22 @@ public sealed interface Declaration extends Node {
    * @param discovery the function that reads a node's variables from the node
    */
   record Group(Span span, Name name, Optional<String> source, long min, Optional<Long> max, List<Parameter> variables,
-      List<Source> sources, Optional<TypeName> alias, Optional<Expression> discovery, String doc)
+      List<Source> sources, Optional<TypeName> alias, Optional<Expression> discovery, String doc, boolean isApart)
       implements
         Declaration {
     public Group {
       variables = List.copyOf(variables);
       sources = List.copyOf(sources);
+    }
+
+    public Group(Span span, Name name, Optional<String> source, long min, Optional<Long> max, List<Parameter> variables,
+        List<Source> sources, Optional<TypeName> alias, Optional<Expression> discovery, String doc) {
+      this(span, name, source, min, max, variables, sources, alias, discovery, doc, false);
+    }
+
+    /** The same in {@code inventory apart}, where it gets no variables of the other groups. */
+    public Group apart() {
+      return new Group(span, name, source, min, max, variables, sources, alias, discovery, doc, true);
     }
 
     /** What the inventory calls the group: the first name in {@code from "name|fallback"}. */

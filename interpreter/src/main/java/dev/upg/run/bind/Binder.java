@@ -93,13 +93,7 @@ public final class Binder {
       }
       var parameter = declared.get(name);
       if (parameter == null) {
-        diagnostics.add(Diagnostic.error(Code.UNKNOWN_PARAMETER, "This playbook has no parameter `" + name + "`"
-            + Spelling.nearest(name, listed).map(found -> "; did you mean `" + found + "`?").orElse(""))
-            .note(listed.isEmpty()
-                ? declared.isEmpty() ? "It has no parameters." : "It has only internal parameters."
-                : "Available parameters: "
-                    + String.join(", ", listed.stream().map(known -> "`" + known + "`").toList())
-                    + "."));
+        diagnostics.add(unknown(name, listed, declared.isEmpty()));
         return;
       }
       try {
@@ -123,6 +117,25 @@ public final class Binder {
       }
     }
     return values;
+  }
+
+  private static Diagnostic unknown(String name, List<String> listed, boolean hasNone) {
+    var title = "This playbook has no parameter `" + name + "`";
+    var prefixed = PrefixedSettings.endingIn(name, listed);
+    if (!prefixed.isEmpty()) {
+      return Diagnostic.error(Code.UNKNOWN_PARAMETER, title)
+          .help("Add the prefix of the one that you mean: " + String.join(", ", quoted(prefixed)) + ".");
+    }
+    return Diagnostic
+        .error(Code.UNKNOWN_PARAMETER,
+            title + Spelling.nearest(name, listed).map(found -> "; did you mean `" + found + "`?").orElse(""))
+        .note(listed.isEmpty()
+            ? hasNone ? "It has no parameters." : "It has only internal parameters."
+            : "Available parameters: " + String.join(", ", quoted(listed)) + ".");
+  }
+
+  private static List<String> quoted(List<String> names) {
+    return names.stream().map(name -> "`" + name + "`").toList();
   }
 
   /** The value of a node's variable that was discovered as this text; empty if it isn't one of that type. */

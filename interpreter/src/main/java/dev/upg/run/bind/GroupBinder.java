@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Holds an inventory against the {@code inventory} block: groups, counts, variables and their types. */
 final class GroupBinder {
@@ -49,12 +50,18 @@ final class GroupBinder {
     var binder = new GroupBinder(opensVaults, problems);
     var finder = new GroupFinder(program.groups().values(), inventory, mapped, problems);
     var groups = new LinkedHashMap<String, List<Value.NodeRef>>();
-    program.groups().values().forEach(group -> groups.put(group.name(),
-        finder.find(group).map(found -> binder.group(group, found, inventory, missing)).orElse(List.of())));
+    var found = new LinkedHashMap<CheckedProgram.Group, GroupFinder.Found>();
+    program.groups().values().forEach(group -> {
+      groups.put(group.name(), List.of());
+      finder.find(group).ifPresent(nodes -> found.put(group, nodes));
+    });
+    var separate = new SeparateVariables(inventory, found);
+    found.forEach(
+        (group, nodes) -> groups.put(group.name(), binder.group(group, nodes, separate.of(group), inventory, missing)));
     var closed = binder.used.values().stream().flatMap(node -> node.closed().stream()).distinct().toList();
     if (closed.stream().anyMatch(VaultFile::opensNow)) {
       // The password was typed for one secret, but the file's other variables count as well.
-      return bind(program, inventory.reread().get(), mapped, opensVaults, missing, diagnostics);
+      return bind(program, inventory.reread(), mapped, opensVaults, missing, diagnostics);
     }
     binder.problems.all().forEach(problems::add);
     problems.sorted().forEach(diagnostics::add);
@@ -70,13 +77,15 @@ final class GroupBinder {
         InventoryGroups.of(inventory, binder.bound, binder.used), Optional.empty(), new SudoPasswords(passwords));
   }
 
-  private List<Value.NodeRef> group(CheckedProgram.Group group, GroupFinder.Found found, Inventory inventory,
+  /** @param view gives a node the variables that it has in this group */
+  private List<Value.NodeRef> group(CheckedProgram.Group group, GroupFinder.Found found,
+      UnaryOperator<InventoryNode> view, Inventory inventory,
       int missing) {
     bound.addAll(found.names());
     var nodes = found.nodes();
     var servers = new ArrayList<Value.NodeRef>();
     for (var node : nodes) {
-      var host = node(node, group, inventory.groups().containsKey(found.name()) ? found.name() : "all");
+      var host = node(view.apply(node), group, inventory.groups().containsKey(found.name()) ? found.name() : "all");
       for (var server : servers(host, group, inventory)) {
         used.put(server.name(), node);
         servers.add(server);

@@ -23,6 +23,7 @@ public final class Natives {
     CertificateNatives.addTo(all);
     NoteNatives.addTo(all);
     PlanNatives.addTo(all);
+    HostTableNative.addTo(all);
     InventoryNatives.addTo(all);
     HttpNatives.addTo(all);
     DolphindbNatives.addTo(all);

@@ -13,6 +13,7 @@ import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.NativeEffect;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.effect.RemoteRequest;
+import dev.upg.run.event.HostState;
 import dev.upg.run.event.ObtainedSecrets;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Moment;
@@ -147,6 +148,10 @@ public final class NativeCall {
   /** Reports a node's version, also to whoever resumes the run. */
   public void versionSeen(Value.NodeRef node, Optional<String> before, Optional<String> after) {
     frame.context().interpreter().versionSeen(node, before, after, frame);
+  }
+
+  public void showHosts(List<HostState> hosts) {
+    frame.reporter().report(now -> new RunEvent.Hosts(now, hosts));
   }
 
   public void finding(String code, Optional<String> node, String text, String advice) {

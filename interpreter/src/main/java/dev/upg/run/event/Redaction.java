@@ -49,6 +49,8 @@ final class Redaction {
           secrets.hide(e.why()), hide(e.values(), secrets), e.detail());
       case RunEvent.GuardLeft e -> e;
       case RunEvent.Sleeping e -> e;
+      // Its texts were masked when it was made.
+      case RunEvent.Hosts e -> e;
       case RunEvent.Said e -> new RunEvent.Said(e.at(), e.node(), secrets.hide(e.text()), e.isInSummary());
       case RunEvent.Finding e ->
         new RunEvent.Finding(e.at(), secrets.hide(e.code()), e.node(), secrets.hide(e.text()),

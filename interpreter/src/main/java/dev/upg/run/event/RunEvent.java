@@ -228,6 +228,9 @@ public sealed interface RunEvent {
     }
   }
 
+  /** What the hosts carry, and what they need. */
+  record Hosts(Instant at, List<HostState> hosts) implements RunEvent {}
+
   /** A {@code report.Finding} that the playbook shows. */
   record Finding(Instant at, String code, Optional<String> node, String text, String advice) implements RunEvent {}
 

@@ -19,6 +19,13 @@ public record Serving(Instant at, List<String> responding, List<String> silent, 
     silent = List.copyOf(silent);
   }
 
+  /** With the module's name at each server and problem, where a node has those of several. */
+  public Serving of(String module) {
+    UnaryOperator<String> named = server -> server + " " + module;
+    return new Serving(at, responding.stream().map(named).toList(), silent.stream().map(named).toList(),
+        otherProblems.map(problems -> problems.stream().map(problem -> module + ": " + problem).toList()));
+  }
+
   /** For several modules on the same nodes. The others are only known to be healthy if both have checked that. */
   public Serving and(Serving other) {
     return new Serving(at, joined(responding, other.responding), joined(silent, other.silent),

@@ -124,7 +124,8 @@ final class FinalHealthCheck {
 
   /** Empty unless all have answered. */
   private Optional<Serving> serving(List<StatusProbe> statuses) {
-    var found = statuses.stream().flatMap(status -> status.serving(run.clock().now()).stream()).toList();
+    var found = statuses.stream().flatMap(status -> status.serving(run.clock().now())
+        .map(serving -> statuses.size() > 1 ? serving.of(status.module().name()) : serving).stream()).toList();
     return found.stream().reduce(Serving::and).filter(_ -> found.size() == statuses.size())
         .map(serving -> serving.masked(run.reporter()::hideSecrets));
   }
@@ -211,8 +212,14 @@ final class FinalHealthCheck {
   }
 
   /** Reports and records each server's version, and the health of each module's cluster. */
-  void observe(List<StatusProbe> probes, HealthGates gates) {
-    var answers = askWithNodes(List.copyOf(probes), List.of(), gates);
+  void observe(List<StatusProbe> all, HealthGates gates) {
+    var asked = askWithNodes(List.copyOf(all), List.of(), gates);
+    // A playbook for several databases also calls the modules of those that the inventory doesn't have.
+    var present = IntStream.range(0, all.size()).boxed().filter(
+        at -> all.size() == 1 || asked.ofCluster.get(at).what != Kind.HEALTHY || !all.get(at).versions().isEmpty())
+        .toList();
+    var probes = present.stream().map(all::get).toList();
+    var answers = new Answers(present.stream().map(asked.ofCluster::get).toList(), asked.failing);
     var answer = answers.outweighing(ofStatuses(probes, answers.ofCluster));
     var answered = IntStream.range(0, probes.size()).filter(at -> answers.ofCluster.get(at).what != Kind.HEALTH_UNKNOWN)
         .mapToObj(probes::get).toList();

@@ -12,7 +12,7 @@ record ChangeReview(RunRequest request, FrontEnd front, Clock clock) {
   void requireSameInputs() throws InterruptedException, Refused {
     var corrected = request.continuation().flatMap(going -> CorrectedFiles.of(going, request.bound()));
     if (corrected.isPresent()) {
-      corrected.get().require(front.person());
+      corrected.get().requireApproval(front.person());
     } else {
       require("The playbook or its inputs changed since the run started", differences(),
           "Undo the changes, or continue anyway with `--accept-changes`.");

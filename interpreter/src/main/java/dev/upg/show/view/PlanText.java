@@ -1,6 +1,7 @@
 package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.run.event.HostState;
 import dev.upg.run.plan.Plan;
 import dev.upg.run.plan.PlanItem;
 import dev.upg.run.plan.PlanItem.Block;
@@ -31,6 +32,11 @@ public final class PlanText {
 
   /** @param whole whether each server's commands are shown in all their lines, as they would be sent */
   public static List<String> lines(Plan plan, Screen screen, boolean whole) {
+    return lines(plan, List.of(), screen, whole);
+  }
+
+  /** @param hosts if there are any, their table replaces that of the servers */
+  public static List<String> lines(Plan plan, List<HostState> hosts, Screen screen, boolean whole) {
     var text = new PlanText(screen, whole);
     var steps = new PlanSteps(plan, screen, whole);
     var byDiscovery = plan.items().stream()
@@ -40,7 +46,8 @@ public final class PlanText {
         .map(notice -> PlanLine.of(Mark.ATTENTION, Style.YELLOW, Cells.oneLine(notice), Optional.empty())).toList();
     var rest = steps.of(Stream.concat(byDiscovery.get(false).stream(), byDiscovery.get(true).stream()).toList());
     var lines = new ArrayList<String>();
-    Stream.of(PlanTable.lines(plan.servers(), screen, whole), text.laidOut(noReturn, 0),
+    var table = hosts.isEmpty() ? PlanTable.lines(plan.servers(), screen, whole) : HostTable.lines(hosts, plan, screen);
+    Stream.of(table, text.laidOut(noReturn, 0),
         text.laidOut(rest, 0))
         .filter(section -> !section.isEmpty()).forEach(section -> {
           if (!lines.isEmpty()) {

@@ -118,6 +118,8 @@ public final class RunLog implements EventListener, AutoCloseable {
         line(e, e.node(), "guard " + e.id() + " failed: " + e.why() + ": " + e.values() + ": " + e.condition());
       case RunEvent.GuardLeft e -> line(e, e.node(), "guard " + e.id() + " passed: " + e.condition());
       case RunEvent.Said e -> line(e, e.node(), "message: " + e.text());
+      case RunEvent.Hosts e ->
+        HostTable.lines(e.hosts(), Screen.plain(true)).forEach(text -> line(e, Optional.empty(), text));
       case RunEvent.Finding e -> line(e, e.node(), "finding " + e.code() + ": " + e.text());
       case RunEvent.VersionSeen e ->
         line(e, Optional.of(e.node()), "version before " + e.before().orElse("?") + ", after " + e.after().orElse("?"));

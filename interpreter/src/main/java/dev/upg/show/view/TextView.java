@@ -233,6 +233,10 @@ public final class TextView implements EventListener {
         lines.line(e.at(), e.node(), Mark.DONE, Style.GREEN, "guard " + Cells.oneLine(e.condition()));
       case RunEvent.GuardBroken e -> broken(e);
       case RunEvent.Said e -> said(e);
+      case RunEvent.Hosts e -> {
+        HostTable.lines(e.hosts(), screen).forEach(lines::print);
+        lines.blank();
+      }
       case RunEvent.Restoring e when screen.live() && verbosity == 0 -> causes.holdBack(e);
       case RunEvent.Restoring e -> restoring(e);
       // The summary ends with the failure that ends the run.

@@ -71,7 +71,7 @@ public final class RandomTrees {
 
   private Declaration declaration() {
     return switch (random.nextInt(6)) {
-      case 4 -> new Declaration.ParamSet(NOWHERE, name(), type(1), doc());
+      case 4 -> new Declaration.ParamSet(NOWHERE, name(), type(1), maybe(this::name), doc());
       case 0 -> new Declaration.Param(NOWHERE, name(), type(2), maybe(() -> expression(2)), doc());
       case 1 -> {
         var fields = fields();

@@ -68,7 +68,8 @@ public final class SourcePrinter {
     return doc + switch (declaration) {
       case Declaration.Param param -> "param " + param.name().text() + ": " + type(param.type())
           + maybe(param.defaultValue(), value -> " = " + expression(value));
-      case Declaration.ParamSet set -> "param " + set.name().text() + " from " + type(set.type());
+      case Declaration.ParamSet set -> "param " + set.name().text() + " from " + type(set.type())
+          + set.prefix().map(prefix -> " as " + prefix.text()).orElse("");
       case Declaration.Export export -> export.kind().text() + " " + export.name().text() + " = "
           + maybe(export.module(), module -> module.text() + ".") + export.target().text();
       case Declaration.Alias alias -> "type " + alias.name().text() + " = " + type(alias.type());

@@ -62,6 +62,7 @@ final class EventLines implements EventListener {
         add(e.node(), time, "guard " + e.condition() + " broken: " + e.why() + " " + e.values());
       case RunEvent.GuardLeft e -> add(e.node(), time, "guard " + e.condition() + " held");
       case RunEvent.Said e -> add(e.node(), time, "say " + e.text());
+      case RunEvent.Hosts e -> add(Optional.empty(), time, "hosts " + e.hosts());
       case RunEvent.Finding e -> add(e.node(), time, "finding " + e.code());
       case RunEvent.VersionSeen e -> add(e.node(), time + e.node() + " version " + e.before() + " " + e.after());
       case RunEvent.Failed e ->

@@ -1,0 +1,1 @@
+from patroni.client import Client  # Its writes also need etcd's quorum.
