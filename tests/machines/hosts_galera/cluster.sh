@@ -14,7 +14,8 @@ keep_as rabbitmq install_packages offer_updates configure is_healthy
 keep_as galera install_packages offer_updates configure is_healthy
 . "$HERE/patching.sh"
 
-CLUSTERS=([3306]=mariadb [5672]=rabbitmq-server)
+export UNITS=(rabbitmq-server mariadb) PORTS=(5672 3306) NAMES=(RabbitMQ Galera)
+export KEPT=rabbitmq-server REVISED=libssl3
 
 install_packages() {
   galera_install_packages
@@ -38,3 +39,7 @@ inventory() {
   printf '%s\n' 'rabbitmq.user: upg' 'rabbitmq.password: upg-secret' > values.yml
   ln -sf "$DIR/$DATABASE/image/usr/bin/mariadb" mysql-client # For the writer.
 }
+
+# break_start NODE, repair_start NODE: of the server that starts last.
+break_start() { on "$1" sed -i '1i no_such_setting = 1' /etc/rabbitmq/rabbitmq.conf; }
+repair_start() { on "$1" sed -i 1d /etc/rabbitmq/rabbitmq.conf; }

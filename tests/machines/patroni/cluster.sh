@@ -6,7 +6,7 @@ export PORT=5432
 install_packages() {
   # Patroni creates the cluster.
   put m1 /etc/postgresql-common/createcluster.d/patroni.conf <<< 'create_main_cluster = false'
-  install_old postgresql-15 patroni python3-etcd etcd-server pgbouncer pgbackrest
+  install_old postgresql-15 patroni python3-etcd etcd-server etcd-client pgbouncer pgbackrest
   on m1 systemctl -q disable --now etcd patroni pgbouncer
   on m1 rm -rf /var/lib/etcd/default
 }
