@@ -52,6 +52,7 @@ final class Confirmations {
       concerned.addAll(waiting(new OfNode(node)));
     }
     concerned.removeIf(attempt -> gate.isBefore(attempt.key) || gate.isInPreludeOf(attempt.key)
+        || isRestoredAfter(attempt.key, gate)
         || (attempt.isDoubted && !isBeside(gate, attempt.key)));
     for (var attempt : concerned) {
       if (attempt.isCompleted() && attempt.confirmedBy == null) {
@@ -62,6 +63,12 @@ final class Confirmations {
       keys(attempt).forEach(
           key -> waiting.computeIfPresent(key, (same, list) -> list.remove(attempt) && list.isEmpty() ? null : list));
     }
+  }
+
+  /** A {@code leave} runs after its block, although its place comes first. A resume may repeat a check in the block on its way there. */
+  private static boolean isRestoredAfter(Place change, Place gate) {
+    return change.around(Step.Part.LEAVE::equals).stream()
+        .anyMatch(leave -> gate.isUnder(Reopening.body(leave.parent())));
   }
 
   private Set<ChangeAttempt> waiting(Key key) {
