@@ -171,3 +171,25 @@ recovers_from_failures() {
   upg 0 resume
   has_rebooted "$node" 1
 }
+
+# A host doesn't come back. Once it has, the window closes before the last one.
+waits_for_host_and_window() {
+  local node
+  offer_new_kernel
+  start_upg run --set reboot_timeout=45s
+  await_run is_on_screen "▸ m[0-9] reboot"
+  node=$(current_host)
+  await_run on "$node" systemctl -q is-active upg-reboot.timer
+  await 60 kill_machine "$node"
+  upg_exits 3
+  says "$node: .*may be down"
+  expect "the hosts that have had a turn" "$(current_host)" "$node"
+
+  boot "$node"
+  await 120 has_booted "$node"
+  upg 5 resume --window "$(date -u -d '-1 hour' +%H:%M)-$(date -u -d '+1 minute' +%H:%M) UTC"
+  both_run "$node"
+  await 60 is_healthy
+  upg 0 resume --window "$(date -u -d '-1 hour' +%H:%M)-$(date -u -d '+2 hours' +%H:%M) UTC"
+  each has_rebooted 1
+}

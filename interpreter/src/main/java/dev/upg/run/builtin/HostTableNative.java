@@ -13,7 +13,10 @@ import java.util.Optional;
 record HostTableNative(NativeCall call) {
   static void addTo(Map<String, NativeFunction> natives) {
     natives.put("report.hosts", call -> {
-      call.showHosts(call.list(0).stream().map(new HostTableNative(call)::host).toList());
+      // After a change, a resume has the rows from its journal, and they are out of date.
+      if (!call.hasChanged()) {
+        call.showHosts(call.list(0).stream().map(new HostTableNative(call)::host).toList());
+      }
       return Value.NOTHING;
     });
   }

@@ -386,6 +386,30 @@ final class ScopesAfterFailureTest {
     return sent.stream().filter(line -> line.startsWith(node + ":")).toList();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"require value(node, \"weight\") != \"0\"",
+      "if value(node, \"weight\") == \"0\" { fail \"drained\" }",
+      "with silenced(node) { require value(node, \"alerts\") == \"off\" }"})
+  void aFailedStartInALeaveIsRepeatedAlthoughACheckOfItsBlockPassesAgain(String check) throws IOException {
+    broken.add("web-1");
+    assertEquals(Outcome.FAILED, run("""
+        probe alive(node: node) -> bool {
+          require value(node, "up") == "yes" else "it has exited"
+          return true
+        }
+        scope stopped(node: node) {
+          enter { remote node "set up no" }
+          leave { remote node on resume rerun "restart"; wait until alive(node) timeout 10s }
+        }
+        foreach node in web {
+          with stopped(one) foreach one in [node] { remote node "work"; %s }
+        }
+        """.formatted(check)));
+    broken.clear();
+    assertEquals(Outcome.SUCCEEDED, resume(), told::toString);
+    assertTrue(sent.contains("web-1: restart"), sent::toString);
+  }
+
   private Outcome run(String statements) throws IOException {
     Files.writeString(folder.resolve("scopes.upg"), HEAD + statements);
     return process(false);
