@@ -187,7 +187,7 @@ waits_for_host_and_window() {
 
   boot "$node"
   await 120 has_booted "$node"
-  upg 5 resume --window "$(date -u -d '-1 hour' +%H:%M)-$(date -u -d '+1 minute' +%H:%M) UTC"
+  upg 3 resume --window "$(date -u -d '-1 hour' +%H:%M)-$(date -u -d '+1 minute' +%H:%M) UTC"
   both_run "$node"
   await 60 is_healthy
   upg 0 resume --window "$(date -u -d '-1 hour' +%H:%M)-$(date -u -d '+2 hours' +%H:%M) UTC"
