@@ -28,6 +28,7 @@ public final class LastCheckRule {
   /** The interpreter repeats a check that is five seconds old, however slow the machine is. It sends no request between that and the intent. */
   private static final Duration LIFETIME = Duration.ofSeconds(15);
   private static final String DRAIN = "_drain";
+  private static final String HOST_TURN = "patch_with";
   /** No mark identifies a hand-over. The last two move the leaders of Pegasus's and OpenMLDB's partitions. */
   private static final Set<String> HAND_OVERS = Set.of("transfer_leadership", "hand_over", "migrate_node", DRAIN);
   /** OpenMLDB repairs replicas before it moves any leader, and within its {@code stop}. That takes nothing out of service. */
@@ -159,12 +160,15 @@ public final class LastCheckRule {
 
   /**
    * The node whose turn it is. The change may be sent to another, also from a loop within that turn. Outside a loop over nodes, the journal doesn't
-   * say whose leaders a drain moves, so that is taken from the last check.
+   * say whose leaders a drain moves, so that is taken from the last check. So is the drained server in a host's turn, which may have another's name.
    */
   private String subject(Entry.Intent intent) {
     var candidates = new ArrayList<>(intent.key().itemNames().toList().reversed());
     if (intent.key().calls().contains(DRAIN)) {
       candidates.addAll(lastChecked);
+    }
+    if (intent.key().calls().contains(HOST_TURN) && (handsOver(intent) || intent.meaning().kind() == ChangeMeaning.Kind.DRAINS)) {
+      candidates.addAll(0, lastChecked);
     }
     intent.node().ifPresent(candidates::add);
     return intent.target().orElse(candidates.isEmpty() ? "" : candidates.getFirst());

@@ -25,7 +25,9 @@ class OpenmldbCoverageTest {
       "_job_needs", "_leader_title", "_role_title", "_job_table",
       "_interval", "_job_processes", "_stage", "_stop_problems", "_stop", "_install", "_start", "_observe",
       "try_release", "_check_program", "_staged_version", "component_of", "_running_backups", "_linked_members",
-      "_peer_addresses");
+      "_peer_addresses", "cluster_on_hosts", "on_hosts", "preflight_on_hosts", "stopped_in", "drains_in",
+      "require_host_spare", "hand_over_host", "stopped", "_is_in_host_turn", "host_obstacles", "recover_tablet",
+      "recover_host", "conclude_on_hosts");
 
   private enum Any { CASE }
 

@@ -44,7 +44,9 @@ class CoverageTest {
       "_await_repaired", "count_start", "_stop_unresponsive",
       "_stage_programs", "_staged_version", "_upload_config", "upload", "_stage", "placed_version", "start_process",
       "_running_backups", "_is_backing_up", "_still_runs", "try_release", "_check_program", "_trial_version",
-      "_peer_addresses");
+      "_peer_addresses", "cluster_on_hosts", "if_listed", "on_hosts", "preflight_on_hosts", "stopped_in", "_in_turn",
+      "draining_in", "require_host_spare", "hand_over_host", "server_stopped", "_drain_for_host", "_is_in_host_turn",
+      "_may_stay_down", "_require_standby", "host_obstacles", "_require_own_names");
 
   /** By name in a case, or as a part of a function that has one. */
   @Test
