@@ -252,6 +252,15 @@ final class ColleagueTest {
   }
 
   @Test
+  void withAStoreTheInventoryFindsTheRun() throws IOException {
+    var url = PostgresServer.shared().newDatabase().url();
+    var run = failUpgrade("", " --store " + url);
+    assertEnds(colleague.run("rollback", "-i", "hosts.ini", "--store", url), 2, "down: kv-2", run);
+    upg(0, colleague, takeOver(run) + " --store " + url);
+    assertEnds(colleague.run("rollback", "-i", "hosts.ini", "--store", url), 2, "Found no lock", "`--cluster NAME`");
+  }
+
+  @Test
   void withAStoreTheOptionNamesTheRunAndItsParameterFileIsNotNeeded() throws IOException {
     var url = PostgresServer.shared().newDatabase().url();
     Files.writeString(root.resolve("parameters.yml"), "note: '!'\n");

@@ -53,7 +53,7 @@ final class RehearsalsTest {
 
   /**
    * The recipes have no practice cluster. Patroni's major upgrade must run as the owner of the data, and a rehearsal ignores {@code as USER}:
-   * see {@code PatroniMajorUpgradeTest}.
+   * see {@code PatroniMajorUpgradeTest}. The jobs for hosts need several clusters: see {@code SharedHostsTest}.
    */
   @Test
   void everyPlaybookIsListed() throws IOException {
@@ -61,6 +61,7 @@ final class RehearsalsTest {
       assertEquals(
           files.map(file -> Programs.ROOT.relativize(file).toString()).filter(name -> name.matches(".*[^/]\\.upg"))
               .filter(name -> !name.startsWith("playbooks/recipes/") && !name.startsWith("playbooks/patroni/major-"))
+              .filter(name -> !name.startsWith("playbooks/hosts/"))
               .sorted().toList(),
           Rehearsal.all().stream().map(Rehearsal::playbook).filter(name -> name.startsWith("playbooks/")).distinct()
               .sorted().toList());
