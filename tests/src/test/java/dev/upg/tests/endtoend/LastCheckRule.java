@@ -167,7 +167,8 @@ public final class LastCheckRule {
     if (intent.key().calls().contains(DRAIN)) {
       candidates.addAll(lastChecked);
     }
-    if (intent.key().calls().contains(HOST_TURN) && (handsOver(intent) || intent.meaning().kind() == ChangeMeaning.Kind.DRAINS)) {
+    if (intent.key().calls().contains(HOST_TURN)
+        && (handsOver(intent) || intent.meaning().kind() == ChangeMeaning.Kind.DRAINS)) {
       candidates.addAll(0, lastChecked);
     }
     intent.node().ifPresent(candidates::add);

@@ -156,7 +156,8 @@ final class SharedHostsTest {
   private Path stubbedPlaybook() throws IOException {
     var library = ROOT.resolve("stdlib/src/main/resources/upg/clusters");
     var turn = Edit.first(Files.readString(library.resolve("turn.upg")), "(?m)^module clusters\n", "");
-    var module = Edit.first(Files.readString(library.resolve("clusters.upg")), "(?m)^module clusters$", "module stubbed")
+    var module = Edit.first(Files.readString(library.resolve("clusters.upg")), "(?m)^module clusters$",
+        "module stubbed")
         + Edit.first(turn, "(?m)^ *turn[.]patch[(].*\n", STUB.formatted(folder.resolve("repaired")));
     assertFalse(module.contains(".patch("), "nothing may reboot this machine");
     Files.writeString(folder.resolve("stubbed.upg"), module);
