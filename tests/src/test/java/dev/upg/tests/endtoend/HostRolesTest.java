@@ -38,7 +38,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Gate
 @Execution(ExecutionMode.CONCURRENT)
-final class SharedHostsTest {
+final class HostRolesTest {
   private static final Path ROOT = Path.of(System.getProperty("upg.root"));
 
   /** The nodes whose names end in the same digit are a host. */
