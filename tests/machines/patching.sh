@@ -15,11 +15,12 @@ count_servers() {
 
 # offer_kernel NODE VERSION: a package that asks for a reboot, in a security archive on the node. The first version is installed.
 offer_kernel() {
-  local tree=$WORK/kernel-$1 suite=dists/bookworm-security
-  local index=$suite/main/binary-$(dpkg --print-architecture)
+  local tree=$WORK/kernel-$1 suite=dists/bookworm-security index
+  index=$suite/main/binary-$(dpkg --print-architecture)
   mkdir -p "$tree"/{package/DEBIAN,"archive/$index"}
   printf '%s\n' 'Package: test-kernel' "Version: $2" 'Architecture: all' "Maintainer: upg's tests" 'Description: asks for a reboot' \
     > "$tree/package/DEBIAN/control"
+  # shellcheck disable=SC2016 # the package's script expands it
   printf '%s\n' '#!/bin/sh' '[ -z "$2" ] || { touch /run/installing; sleep 2; touch /run/reboot-required; }' |
     install /dev/stdin "$tree/package/DEBIAN/postinst"
   dpkg-deb -Znone --build "$tree/package" "$tree/archive/kernel.deb" > /dev/null
@@ -48,8 +49,8 @@ kill_upg() {
 }
 
 patches_undisturbed() {
-  local kept last node
-  kept=$(installed m1 "$KEPT")
+  local version last node
+  version=$(installed m1 "$KEPT")
   last=$(leader)
   offer_new_kernel
   JOB=check upg 0 run
@@ -69,7 +70,7 @@ patches_undisturbed() {
   upg 0 run
   each has_rebooted 1
   for node in "${NODES[@]}"; do
-    expect "$KEPT on $node" "$(installed "$node" "$KEPT")" "$kept"
+    expect "$KEPT on $node" "$(installed "$node" "$KEPT")" "$version"
     expect "$REVISED on $node" "$(installed "$node" "$REVISED")" "$(offered "$REVISED")"
   done
   upg 0 run

@@ -1,4 +1,4 @@
-# shellcheck shell=bash source-path=SCRIPTDIR
+# shellcheck shell=bash source=/dev/null
 # Patroni and its etcd on the same hosts, from the inventory's host names alone.
 
 . "$HERE/patroni/cluster.sh"

@@ -1,4 +1,4 @@
-# shellcheck shell=bash source-path=SCRIPTDIR
+# shellcheck shell=bash source=/dev/null
 # Galera and RabbitMQ on the same hosts, as on OpenStack's controllers.
 
 # keep_as PREFIX FUNCTION...: copies functions, so that the next database can define its own.

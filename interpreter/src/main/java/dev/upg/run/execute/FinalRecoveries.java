@@ -45,7 +45,7 @@ record FinalRecoveries(List<Outage> outages, Map<String, List<StatusProbe>> star
   /** Call it once the probes were asked, whether or not they have passed. */
   void writeResponding(RunServices run) {
     started.forEach((node, own) -> {
-      if (own.stream().noneMatch(probe -> probe.versions().getOrDefault(node, "").isEmpty())) {
+      if (own.stream().allMatch(probe -> probe.foundResponding(node))) {
         run.ledger().write(now -> new Moment.FoundResponding(now, node));
       }
     });

@@ -108,6 +108,12 @@ final class StatusProbe implements HealthCheck {
     return found.isEmpty() ? Optional.empty() : Optional.of(new Serving(now, responding, silent, otherProblems));
   }
 
+  /** Whether its servers on a node have responded. Where they have names of their own, all of its servers must have. */
+  boolean foundResponding(String node) {
+    var found = versions;
+    return !found.getOrDefault(node, "").isEmpty() || (!found.isEmpty() && !found.containsValue(""));
+  }
+
   /** By server, once it has been asked; empty for one that doesn't respond. */
   Map<String, String> versions() {
     return versions;

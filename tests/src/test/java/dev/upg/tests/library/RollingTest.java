@@ -93,6 +93,17 @@ class RollingTest extends ToyServers {
   }
 
   @Test
+  void aServerWithALabelIsFoundRespondingToo() throws IOException {
+    var module = folder.resolve("toy.upg");
+    var failing = Files.readString(module).replace("is silent\")", "is silent\") + _read(cluster[0], \"../sick\").lines()");
+    Files.writeString(module, failing + """
+        fun label(cluster: Cluster, node: Member) -> string { return "toyd of ${node.name}" }
+        """);
+    assertEnds(upgrade(INSTALL + "; echo lagging > ../sick", "--set", "heal_timeout=3s"), FAILED,
+        "b: responding but not verified");
+  }
+
+  @Test
   void aChangedSettingStopsTheRunAtTheFirstServer() throws IOException {
     assertEnds(upgrade(INSTALL + "; echo off > fsync"), FAILED, "fsync was on, is off",
         "health check passes: toy.problems(…)");
