@@ -3,10 +3,11 @@
 
 export JOB=patch PLAYBOOKS=hosts
 
-# Keeps printing how many servers of each cluster are listening.
+# Keeps printing how many servers of each cluster are listening, except during a scenario's own second fault.
 count_servers() {
   local node port
   while sleep 0.5; do
+    if [[ -e second-fault ]]; then continue; fi
     for port in "${PORTS[@]}"; do
       for node in "${NODES[@]}"; do ss -N "$TAG-$node" -Hltn "sport = $port" | sed -n 1p; done | wc -l
     done
@@ -154,6 +155,7 @@ recovers_from_failures() {
   on "$node" rm -f /run/installing
   start_upg run --limit "$node" --set heal_timeout=90s
   await_run on "$node" test -e /run/installing
+  touch second-fault
   on "$other" kill -s STOP "$(server_pid "$other" "${PORTS[1]}")"
   await_run grep -q 'was not rebooted' screen
   on "$other" kill -s CONT "$(server_pid "$other" "${PORTS[1]}")"
@@ -161,6 +163,7 @@ recovers_from_failures() {
   has_rebooted "$node" 0
   both_run "$node"
   await 180 is_healthy
+  rm second-fault
 
   start_upg resume
   await_run neither_runs "$node"
