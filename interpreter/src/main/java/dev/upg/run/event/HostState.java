@@ -14,6 +14,8 @@ import java.util.Optional;
 public record HostState(String name, List<Server> servers, List<String> updates, List<String> leftOut,
     Optional<String> reboot, List<String> services) {
   /**
+   * A server of the host.
+   *
    * @param node its name in the inventory
    * @param role may be empty
    * @param version empty if it doesn't respond

@@ -127,7 +127,9 @@ final class SharedHosts implements Connector {
   private Cluster addressed(Command command) {
     var second = clusters.getLast();
     var text = command.text();
-    return text.contains(CLUSTERS.getLast()) || text.matches("(?s).*(/proc/|pid=)'?5\\d{3}.*") ? second : clusters.getFirst();
+    return text.contains(CLUSTERS.getLast()) || text.matches("(?s).*(/proc/|pid=)'?5\\d{3}.*")
+        ? second
+        : clusters.getFirst();
   }
 
   private void changed(String host, String what) {

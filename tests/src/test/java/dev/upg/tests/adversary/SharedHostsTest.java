@@ -114,7 +114,8 @@ final class SharedHostsTest {
         var stopped = hosts.stopped();
         stopped.forEach(Member::start);
         var store = hosts.clusters.getLast();
-        stopped.stream().limit(1).forEach(own -> store.inflict(store.others(store.member(own.name)).getFirst(), Fault.DIES));
+        stopped.stream().limit(1)
+            .forEach(own -> store.inflict(store.others(store.member(own.name)).getFirst(), Fault.DIES));
       }
     }
     assertEquals(RunResult.SUCCEEDED, result, transcript::toString);

@@ -55,7 +55,7 @@ final class HostRolesTest {
       let found = _obstacles(all, turn) + obstacles()
       require found.is_empty() else found.join("; ")
       require not turn.host.members.flat_map(member -> member.parts).any(part -> part.running()) else "a server runs"
-      require (probe turn.host.node accept [0, 1] timeout 10s "test -e %s").code == 0 else "the installation failed"
+      require (probe turn.host.node accept [0, 1] timeout 10s "test -e REPAIRED").code == 0 else "the installation failed"
       turn.host.members[0].server.remember("boot before the reboot", "an earlier one")
       """;
 
@@ -158,7 +158,8 @@ final class HostRolesTest {
     var turn = Edit.first(Files.readString(library.resolve("turn.upg")), "(?m)^module clusters\n", "");
     var module = Edit.first(Files.readString(library.resolve("clusters.upg")), "(?m)^module clusters$",
         "module stubbed")
-        + Edit.first(turn, "(?m)^ *turn[.]patch[(].*\n", STUB.formatted(folder.resolve("repaired")));
+        + Edit.first(turn, "(?m)^ *turn[.]patch[(].*\n",
+            STUB.replace("REPAIRED", folder.resolve("repaired").toString()));
     assertFalse(module.contains(".patch("), "nothing may reboot this machine");
     Files.writeString(folder.resolve("stubbed.upg"), module);
 

@@ -95,7 +95,8 @@ class RollingTest extends ToyServers {
   @Test
   void aServerWithALabelIsFoundRespondingToo() throws IOException {
     var module = folder.resolve("toy.upg");
-    var failing = Files.readString(module).replace("is silent\")", "is silent\") + _read(cluster[0], \"../sick\").lines()");
+    var failing = Files.readString(module).replace("is silent\")",
+        "is silent\") + _read(cluster[0], \"../sick\").lines()");
     Files.writeString(module, failing + """
         fun label(cluster: Cluster, node: Member) -> string { return "toyd of ${node.name}" }
         """);
