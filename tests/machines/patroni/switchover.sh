@@ -25,7 +25,7 @@ says "the switchover from $primary to m. failed"
 ((SECONDS - began < 120)) || fail "the run took $((SECONDS - began)) s"
 
 # The advice ends the pause of writes.
-if is_on_screen "patronictl failover 15-main --candidate $primary"; then
+if is_on_screen "patronictl .*failover 15-main --candidate $primary"; then
   await 30 on m1 patronictl -c /etc/patroni/config.yml failover 15-main --candidate "$primary" --force
 fi
 await 30 leads "$primary"

@@ -250,7 +250,7 @@ class PatroniTest {
       }
       return name.equals("pg-2") && promoted.getAndSet(false) ? body.replace("\"replica\"", "\"primary\"") : body;
     }, "cluster.move_leader(pg[0], service.Rollout(service.Release(version(\"15.18\")), limit: 1m))")
-        .assertEnds(Optional.of("pg-1 is the primary again. Run `patronictl switchover`"));
+        .assertEnds(Optional.of("pg-1 is the primary again. Run `patronictl -c "));
   }
 
   /** pg-2 leads for ten requests, during which pg-1 doesn't follow it. */

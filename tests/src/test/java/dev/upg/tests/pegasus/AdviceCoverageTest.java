@@ -34,7 +34,7 @@ final class AdviceCoverageTest {
   private static final Set<String> NO_COMMANDS = Set.of("address", "address:port", "container", "home", "port", "tools",
       "archive", "version", "shell_on", "collector_config", "config", "files", "prepare", "roll", "meta_level",
       "restart_window", "bulk_load", "meta.live_percentage", "ALIVE", "UNALIVE", ".packages", "balance_cluster",
-      "blind", "freezed",
+      "blind", "freezed", "pegasus_meta", "pegasus_replica", "unlisted-server",
       "${old}", "${line}", "package.previous", "server_list", "config.ini", "pegasus_server -v", "sha256sum",
       "${settings.join(\"",
       "\")}");
