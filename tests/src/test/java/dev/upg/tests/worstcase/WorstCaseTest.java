@@ -161,6 +161,7 @@ final class WorstCaseTest {
     assertEquals(
         Set.of("package.sha256", "package.contents", "package.damage", "report.version", "report._emit", "time.now",
             "time.refresh", "package.entries", "package.listing",
+            "report.hosts",
             "report.rollback_with", "report.no_rollback", "report.installing", "service.is_selected",
             "service.is_confirmed", "service.has_operator", "service.undoes_run", "service.is_postponed",
             "service.declares", "service._run_name", "service.was_left_down", "service.limit_downtime",
