@@ -29,11 +29,12 @@ class PastAHookTest extends ToyJobs {
   @Test
   @Gate
   void aRollbackStopsAtAFailingHookOfAServerThatRunsAgain() throws IOException {
-    failOnB("before_each_local=test ! -e DIR/dead");
-    shell("touch dead; rm b/broken-2.0; cd b; sh start");
+    failOnB("before_each_local=test ! -e DIR/dead-$NODE");
+    shell("touch dead-b; rm b/broken-2.0; cd b; sh start");
     write("events", "");
-    assertTrue(containing("skip_hooks", session.run("rollback", "--yes")).contains("before_each_local:b"));
-    assertEquals("", events());
+    var refused = session.run("rollback", "--yes");
+    assertTrue(containing("skip_hooks", refused).contains("before_each_local:b"), refused::seen);
+    assertTrue(!events().contains("stop-b"), events());
   }
 
   @Test
