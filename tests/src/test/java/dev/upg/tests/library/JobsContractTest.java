@@ -137,11 +137,9 @@ class JobsContractTest {
             || (node instanceof Expression.Call call && check.module().resolution(call).effect() == Effect.ACTION)));
   }
 
-  /** The steps for {@code hosts/patch} don't count: every module gets the same ones from {@code rolling}. */
   @Test
   void theModuleIsSmallAndHasTheCommonNames() {
     var documented = Objects.requireNonNull(job("upgrade").module().uses().get(module())).offered()
-        .filter(one -> !one.span().file().name().endsWith("rolling/hosts.upg"))
         .filter(one -> Docs.isListed(one.doc())).map(one -> one.name().text()).filter(name -> !name.matches("[A-Z].*"))
         .toList();
     assertTrue(documented.size() <= 40, documented::toString);
