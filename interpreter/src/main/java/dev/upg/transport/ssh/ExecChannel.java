@@ -61,12 +61,19 @@ final class ExecChannel extends SessionChannel {
 
   @Override
   public void handle(Message message, SSHPacket packet) throws SSHException {
-    super.handle(message, packet);
-    if (message == Message.CHANNEL_WINDOW_ADJUST) {
-      roomMayHaveChanged();
-    } else if (message == Message.CHANNEL_FAILURE) {
-      command.ended().completeExceptionally(new IOException("the server refused to run the command"));
-      eofInputStreams();
+    switch (message) {
+      case CHANNEL_SUCCESS -> {
+        // The answer to `Command.start`, which sshj doesn't expect.
+      }
+      case CHANNEL_FAILURE -> {
+        command.ended().completeExceptionally(new IOException("the server refused to run the command"));
+        eofInputStreams();
+      }
+      case CHANNEL_WINDOW_ADJUST -> {
+        super.handle(message, packet);
+        roomMayHaveChanged();
+      }
+      default -> super.handle(message, packet);
     }
   }
 
@@ -139,9 +146,13 @@ final class ExecChannel extends SessionChannel {
       super((int) (lwin.getSize() / 4));
     }
 
+    /**
+     * Sends the request of RFC 4254, section 6.5. sshj's {@code sendChannelRequest} would add it to a list that a disconnect reads
+     * without the lock (AbstractChannel.notifyError in 0.50), so closing the connection could throw.
+     */
     @Override
     public StartedCommand start(String commandLine) throws TransportException {
-      sendChannelRequest("exec", true, new Buffer.PlainBuffer().putString(commandLine));
+      trans.write(newBuffer(Message.CHANNEL_REQUEST).putString("exec").putBoolean(true).putString(commandLine));
       return this;
     }
 
