@@ -53,14 +53,8 @@
       <dependency><groupId>dev.upg</groupId><artifactId>upg-clusters</artifactId><version>${project.version}</version></dependency>
       <!-- The parser generated from grammar/ needs it. -->
       <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>${antlr.version}</version></dependency>
-      <!-- SSH client: the fastest start and the fewest threads of the Java ones measured; BouncyCastle is left out, the JDK does all key types we need. -->
-      <dependency>
-        <groupId>com.hierynomus</groupId><artifactId>sshj</artifactId><version>0.41.2</version>
-        <exclusions>
-          <exclusion><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></exclusion>
-          <exclusion><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></exclusion>
-        </exclusions>
-      </dependency>
+      <!-- SSH client: the fastest start and the fewest threads of the Java ones measured; its optional BouncyCastle is left out, the JDK does all key types we need. -->
+      <dependency><groupId>com.hierynomus</groupId><artifactId>sshj</artifactId><version>0.50.0</version></dependency>
       <!-- DolphinDB: the vendor's client, for its protocol, types and logins. Left out: its own logging, and what only its compression and bulk loading use. -->
       <dependency>
         <groupId>com.dolphindb</groupId><artifactId>dolphindb-javaapi</artifactId><version>3.00.3.1</version>

@@ -62,7 +62,7 @@ record SshConnection(String name, String byHand, String hostKey, SSHClient clien
   }
 
   /**
-   * Closes a channel that nobody waits for any more, once the server has answered. It must stay known until then: sshj 0.41 ends the
+   * Closes a channel that nobody waits for any more, once the server has answered. It must stay known until then: sshj 0.50 ends the
    * whole connection over an answer for an unknown channel (ConnectionImpl.getChannel).
    */
   private static void abandon(Channel channel, Event<ConnectionException> opened) {
