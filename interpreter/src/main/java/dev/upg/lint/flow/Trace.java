@@ -19,6 +19,7 @@ import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TypeName;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -219,7 +220,10 @@ public final class Trace {
         : Optional.empty();
   }
 
-  /** For a reboot, or a command that names the database, on a group that has the type of a database's nodes. */
+  /**
+   * For a reboot, or a command that names the database, on a group that has the type of a database's nodes. If a module describes several
+   * processes, the function with marks counts.
+   */
   private Optional<CheckedFunction> serverByType(Event event) {
     var term = event.term;
     if (!(event.nodes().flatMap(nodes -> nodes.group().alias()).orElse(null) instanceof TypeName.Named type)) {
@@ -234,7 +238,7 @@ public final class Trace {
         .stream().flatMap(module -> module.functions().values().stream()).filter(Commands::describesServer)
         .filter(function -> function.parameters().stream()
             .anyMatch(one -> one.type().span().text().equals(type.name().text())))
-        .findFirst();
+        .max(Comparator.comparing(function -> !function.marks().all().isEmpty()));
   }
 
   /** Whether it is this step, or may be as far as lint knows. */
