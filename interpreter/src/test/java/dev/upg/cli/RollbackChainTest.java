@@ -67,6 +67,17 @@ final class RollbackChainTest extends WithUpgradedStore {
   }
 
   @Test
+  void anAbortedRollbackIsUnfinishedAlsoWhereItHasReturnedANode() throws IOException {
+    upgrade("2.0");
+    store.touch("kv-1/broken-1.0");
+    upg(3, session, "rollback --yes");
+    store.start("1.0", "2.0", "2.0");
+    var aborted = session.run("abort");
+    assertEnds(aborted, 0, "The rollback is unfinished for ", "To finish it: `upg rollback");
+    assertFalse(aborted.seen().contains("Not rolled back"), aborted.seen());
+  }
+
+  @Test
   void oneAnswerLeadsThroughAllRunsAndNoFurther() throws IOException {
     upgrade("1.1");
     upgrade("2.0 --limit kv-2");

@@ -179,7 +179,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
       display().progress("\n");
       return Exit.FINE;
     }
-    return reportRest(run, request.goal());
+    return reportRest(run, request.goal(), List.of());
   }
 
   /** The changed nodes that no rollback has returned. */
@@ -197,11 +197,14 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
         .filter(node -> left.contains(node.name())).toList();
   }
 
-  private int reportRest(Continuation run, Optional<String> goal) throws IOException {
+  /** @param aborted the nodes of a rollback that was aborted: it may have returned some, but hasn't confirmed that */
+  private int reportRest(Continuation run, Optional<String> goal, List<String> aborted) throws IOException {
     var left = left(run);
-    if (!left.isEmpty()) {
-      display().hint(
-          "Not rolled back: " + Names.of(left) + ". To return them too: `" + run.record().command("rollback") + "`");
+    var command = "`" + run.record().command("rollback") + "`";
+    if (left.stream().anyMatch(aborted::contains)) {
+      display().hint("The rollback is unfinished for " + Names.of(left) + ". To finish it: " + command);
+    } else if (!left.isEmpty()) {
+      display().hint("Not rolled back: " + Names.of(left) + ". To return them too: " + command);
     }
     new RollbackAdvice(run.record(), store).rest(goal).ifPresent(display()::hint);
     return Exit.FINE;
@@ -318,7 +321,8 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
         display().progress("\n");
         return status;
       }
-      return status == Exit.FINE ? reportRest(run, continued.record().rollbackGoal()) : status;
+      var aborted = continued.aborting() ? rollback.preparation().options().limit() : List.<String>of();
+      return status == Exit.FINE ? reportRest(run, continued.record().rollbackGoal(), aborted) : status;
     } catch (IOException e) {
       return status;
     }
