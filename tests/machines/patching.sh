@@ -106,6 +106,14 @@ refuses_unsafe_hosts() {
   says 'm2 ran reports before its turn'
   upg 0 resume --set ignore_services=reports --accept-changes
   has_rebooted m2 1
+
+  # A package is partly installed, and the host has no update left.
+  offer_kernel m2 1
+  on m2 dpkg --unpack /srv/archive/kernel.deb > /dev/null
+  JOB=check upg 0 run
+  says 'warning: m2: the installation of test-kernel is unfinished'
+  refuses 'm2: the installation of test-kernel is unfinished' --limit m2 --set reboot=always
+  has_rebooted m2 1
 }
 
 # upg is killed in each phase of a turn. Somebody starts the servers before one resume.

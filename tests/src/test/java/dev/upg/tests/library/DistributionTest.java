@@ -340,7 +340,7 @@ final class DistributionTest {
   void anUpdateThatIsOvertakenIsNotDowngraded() throws Exception {
     var repository = running("apt");
     repository.run("publish ssl 3-1; publish tz 1-1; add ssl tz; publish ssl 3-2; publish tz 2-1");
-    assertEquals(List.of("other packages updated: 1"), run(repository, """
+    assertEquals(List.of("packages updated: 1"), run(repository, """
         let release = service.release([server], "1.2.3", update_os: true)
         remote host[0] "cd $root; publish ssl 3-3; add ssl"
         """ + UPGRADE));
