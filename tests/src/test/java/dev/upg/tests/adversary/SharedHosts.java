@@ -41,6 +41,7 @@ final class SharedHosts implements Connector {
   private final int point;
   private final Consumer<SharedHosts> event;
   private int requests;
+  private boolean failsNextStart;
   private Optional<Instant> unseenFault = Optional.empty();
   private AtomicBoolean isAlive = new AtomicBoolean();
 
@@ -61,6 +62,11 @@ final class SharedHosts implements Connector {
 
   void killUpg() {
     isAlive.set(false);
+  }
+
+  /** The server runs all the same, because the reboot has started it. */
+  void failNextStart() {
+    failsNextStart = true;
   }
 
   boolean isKilled() {
@@ -117,6 +123,11 @@ final class SharedHosts implements Connector {
     var cluster = addressed(command);
     if (verb == Verb.STOP) {
       judgeStop(cluster, cluster.member(host));
+    }
+    require(verb != Verb.DRAIN || !reboots.containsKey(host), "a server was drained after its host's reboot");
+    if (verb == Verb.START && failsNextStart) {
+      failsNextStart = false;
+      return Optional.empty();
     }
     if (!verb.isProbe()) {
       changed(host, verb + " " + CLUSTERS.get(clusters.indexOf(cluster)));

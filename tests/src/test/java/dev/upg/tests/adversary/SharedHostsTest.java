@@ -1,6 +1,7 @@
 package dev.upg.tests.adversary;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
 import dev.upg.inventory.InventoryReader;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,13 +50,22 @@ final class SharedHostsTest {
         store.require_host_spare(servers, turn)
         app.hand_over_host(servers, turn)
         store.hand_over_host(servers, turn)
-        with app.stopped(servers, one, turn) foreach one in app.stopped_in(servers, turn),
+        with app.drained(servers, one, turn) foreach one in app.stopped_in(servers, turn),
+          app.stopped(servers, one, turn) foreach one in app.stopped_in(servers, turn),
           store.stopped(servers, one, turn) foreach one in store.stopped_in(servers, turn) {
           turn.patch(() -> app.host_obstacles(servers, turn) + store.host_obstacles(servers, turn))
         }
         store.recover_host(servers, job, turn)
         app.recover_host(servers, job, turn)
         turn.finish()
+      }
+      """;
+
+  private static final String DRAIN = """
+      scope drained(cluster: Cluster, node: Member, turn: host.Turn) {
+        let is_due = rolling.must_stop(cluster, node, turn)
+        enter if is_due { remote node on resume rerun "kvctl drain" }
+        leave { remote node on resume rerun "kvctl undrain" }
       }
       """;
 
@@ -67,7 +78,7 @@ final class SharedHostsTest {
   static void runUndisturbed() throws IOException {
     for (var name : SharedHosts.CLUSTERS) {
       Files.writeString(folder.resolve(name + ".upg"),
-          (Parts.MODULE + Parts.PROBLEMS + Parts.HAND_OVER).replace("module kv", "module " + name)
+          (Parts.MODULE + Parts.PROBLEMS + Parts.HAND_OVER + DRAIN).replace("module kv", "module " + name + "\nuse host")
               .replace("\"kv\", \"/opt/kv\", [\"kv\"]", "\"%1$s\", \"/opt/%1$s\", [\"%1$s\"]".formatted(name))
               .replaceAll("(kvctl \\w+)", "$1 " + name));
     }
@@ -97,6 +108,13 @@ final class SharedHostsTest {
     for (int change : changes) {
       play(new SharedHosts(change + (startsByHand ? 1 : 0), SharedHosts::killUpg), startsByHand);
     }
+  }
+
+  @Test
+  void aStartFailsAfterTheReboot() throws IOException {
+    var hosts = new SharedHosts(1, SharedHosts::failNextStart);
+    play(hosts, false);
+    assertTrue(hosts.adversary.transcript.toString().contains("FAILED"), hosts.adversary.transcript::toString);
   }
 
   /** Resumes until the run succeeds. After a start by hand, another member is down at the first resume. */
