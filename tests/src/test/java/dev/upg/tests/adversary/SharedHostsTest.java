@@ -78,7 +78,8 @@ final class SharedHostsTest {
   static void runUndisturbed() throws IOException {
     for (var name : SharedHosts.CLUSTERS) {
       Files.writeString(folder.resolve(name + ".upg"),
-          (Parts.MODULE + Parts.PROBLEMS + Parts.HAND_OVER + DRAIN).replace("module kv", "module " + name + "\nuse host")
+          (Parts.MODULE + Parts.PROBLEMS + Parts.HAND_OVER + DRAIN)
+              .replace("module kv", "module " + name + "\nuse host")
               .replace("\"kv\", \"/opt/kv\", [\"kv\"]", "\"%1$s\", \"/opt/%1$s\", [\"%1$s\"]".formatted(name))
               .replaceAll("(kvctl \\w+)", "$1 " + name));
     }

@@ -66,6 +66,14 @@ final class WorstCaseTest {
     Golden.compare(FOLDER.resolve(golden), Listing.of(program, worst));
   }
 
+  @Test
+  void patchingHostsAsksNoQuestion() {
+    var file = Programs.ROOT.resolve("playbooks/hosts/patch.upg");
+    var inventory = InventoryReader.read(file.resolveSibling("inventory.example.ini"), new Diagnostics());
+    var bound = Binder.bind(checked(Golden.read(file), file), inventory, Map.of(), List.of(), new Diagnostics());
+    assertEquals(List.of(), WorstCase.questions(bound.orElseThrow(), Natives.all()));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"check", "gray-scale", "offline", "restart", "roll-back", "rollback", "single-node",
       "upgrade"})
