@@ -53,7 +53,7 @@ final class ReportingSteps {
       Map.entry("search_cluster.allocation", "Allocation(\"persistent\", none, false)"),
       Map.entry("elasticsearch._needs_upgrade_mode", "true"),
       Map.entry("mongodb._balancer_restore_command", "\"start\""),
-      Map.entry("rabbitmq._name", "node.name"));
+      Map.entry("rabbitmq._name_to_drain", "node.name"));
 
   /** These steps begin with this condition themselves, so a caller may leave it out. */
   private static final Map<String, String> CONDITIONS = Map.of("transfer_leadership", "leads(cluster, node)",
