@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The host m1 has the servers {@code kv} and {@code sql}. One runs while {@code NAME.up} has its version, and dies after its start if there is a file
@@ -182,6 +184,22 @@ final class SharedHostTest extends CommandsInFolder {
         require kv.problems(hosts, []).is_empty()
         fail "no more"
         """), 3, "m1: sql may be down");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sql, kv", "kv, sql"})
+  void aServerThatRespondsIsNotInDoubtWithAnotherThatFails(String failing, String responding) throws IOException {
+    write(failing + ".bad", "");
+    var failed = runWithModules("""
+        sql.prepare(hosts, node, rollout); kv.prepare(hosts, node, rollout)
+        sql.halt(sql.server(node)); kv.halt(kv.server(node))
+        kv.launch(kv.server(node)); sql.launch(sql.server(node))
+        fail "no more"
+        """);
+    var expected = failing + " may be down, " + responding + " responding but not verified";
+    assertEnds(failed, 3, expected);
+    assertEnds(run("show"), 0, expected);
+    assertEnds(run("abort"), 0, expected);
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.upg.run.json.JsonField;
 import dev.upg.run.json.JsonField.Written;
 import dev.upg.transport.host.ShellQuote;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -75,12 +76,14 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
    * One of several servers on a node.
    *
    * @param down whether it had no process when the run ended
+   * @param responding whether it reported its version then
    * @param before its version before the run. {@code version} and {@code changedSince} are as for a {@link Node}
    */
-  public record Server(String name, boolean mayBeDown, boolean down, Optional<String> before, Optional<String> version,
+  public record Server(String name, boolean mayBeDown, boolean down,
+      @JsonField(written = Written.NEVER) boolean responding, Optional<String> before, Optional<String> version,
       boolean changedSince) {
     public static Server untouched(String name, boolean mayBeDown) {
-      return new Server(name, mayBeDown, false, Optional.empty(), Optional.empty(), false);
+      return new Server(name, mayBeDown, false, false, Optional.empty(), Optional.empty(), false);
     }
   }
 
@@ -107,7 +110,8 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
     /** The same after a probe has found these servers without a process. A node's only server needs no name. */
     public Node foundDown(Collection<String> names) {
       var found = servers.stream().map(server -> new Server(server.name(), server.mayBeDown(),
-          server.down() || names.contains(server.name()), server.before(), server.version(), server.changedSince()));
+          server.down() || names.contains(server.name()), server.responding(), server.before(), server.version(),
+          server.changedSince()));
       return new Node(name, state, version, changedSince, unchanged, Optional.of(Detail.DOWN), found.toList(),
           installed);
     }
@@ -130,12 +134,19 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
     /** Its {@link #label} for each server in question: {@code tablet down, nameserver may be down}. */
     public String labelByServer() {
       var proven = inQuestion(Server::down);
-      var others = inQuestion(server -> !server.down());
-      if (proven.isEmpty()) {
-        return others.isEmpty() ? label() : String.join(", ", others) + " " + label();
+      var responding = inQuestion(server -> !server.down() && server.responding());
+      var others = inQuestion(server -> !server.down() && !server.responding());
+      var parts = new ArrayList<String>();
+      if (!proven.isEmpty()) {
+        parts.add(String.join(", ", proven) + " " + label());
       }
-      return String.join(", ", proven) + " " + label()
-          + (others.isEmpty() ? "" : ", " + String.join(", ", others) + " " + word());
+      if (!others.isEmpty()) {
+        parts.add(String.join(", ", others) + " " + (proven.isEmpty() ? label() : word()));
+      }
+      if (!responding.isEmpty()) {
+        parts.add(String.join(", ", responding) + " " + Detail.RESPONDING_BUT_NOT_VERIFIED.words());
+      }
+      return parts.isEmpty() ? label() : String.join(", ", parts);
     }
 
     /** The servers that have a version; none if the node's own is true of all. */

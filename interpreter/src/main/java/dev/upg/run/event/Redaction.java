@@ -126,7 +126,7 @@ final class Redaction {
   }
 
   private static ClusterStatus.Server of(ClusterStatus.Server server, Secrets secrets) {
-    return new ClusterStatus.Server(secrets.hide(server.name()), server.mayBeDown(), server.down(),
+    return new ClusterStatus.Server(secrets.hide(server.name()), server.mayBeDown(), server.down(), server.responding(),
         server.before().map(secrets::hide), server.version().map(secrets::hide), server.changedSince());
   }
 

@@ -1,6 +1,7 @@
 package dev.upg.run.execute;
 
 import dev.upg.language.diagnostic.Names;
+import dev.upg.language.meaning.Availability;
 import dev.upg.language.value.Show;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
@@ -132,6 +133,19 @@ final class FinalHealthCheck {
 
   private void recordServing(List<StatusProbe> statuses) {
     serving(statuses).ifPresent(serving -> run.ledger().write(now -> new Moment.FoundServing(now, serving)));
+    if (statuses.size() > 1) {
+      statuses.forEach(this::recordResponding);
+    }
+  }
+
+  /** One database's failure must not hide that another's server on the same node responds. */
+  private void recordResponding(StatusProbe status) {
+    for (var outage : run.ledger().state().outages()) {
+      var server = status.server(outage.node()).filter(outage.server()::equals);
+      if (server.isPresent() && outage.state() == Availability.STARTED && status.foundResponding(outage.node())) {
+        run.ledger().write(now -> new Moment.FoundResponding(now, outage.node(), server));
+      }
+    }
   }
 
   private List<StoppedServer> foundBy(List<StoppedProbe> probes) {

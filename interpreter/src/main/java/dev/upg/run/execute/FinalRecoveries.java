@@ -8,6 +8,7 @@ import dev.upg.run.journal.Place;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -46,7 +47,7 @@ record FinalRecoveries(List<Outage> outages, Map<String, List<StatusProbe>> star
   void writeResponding(RunServices run) {
     started.forEach((node, own) -> {
       if (own.stream().allMatch(probe -> probe.foundResponding(node))) {
-        run.ledger().write(now -> new Moment.FoundResponding(now, node));
+        run.ledger().write(now -> new Moment.FoundResponding(now, node, Optional.empty()));
       }
     });
   }

@@ -18,6 +18,7 @@ final class NodeServers {
     final SeenVersion seen = new SeenVersion();
     boolean isFoundDown;
     boolean isKnownDown;
+    boolean isResponding;
   }
 
   private final Map<ServerId, Server> all = new LinkedHashMap<>();
@@ -45,10 +46,15 @@ final class NodeServers {
     server(id).isKnownDown |= isCertain;
   }
 
+  void foundResponding(ServerId id) {
+    server(id).isResponding = true;
+  }
+
   void forgetFindings(boolean keepsDoubt) {
     for (var server : all.values()) {
       server.isFoundDown &= keepsDoubt;
       server.isKnownDown = false;
+      server.isResponding = false;
     }
   }
 
@@ -80,7 +86,8 @@ final class NodeServers {
     var unnamed = changes.stream().filter(change -> change.intent.server().isEmpty()).toList();
     var states = new ArrayList<ClusterStatus.Server>();
     all.forEach((id, server) -> states.add(new ClusterStatus.Server(title(id),
-        server.isFoundDown || down.stream().anyMatch(id::overlaps), server.isKnownDown, server.seen.first(),
+        server.isFoundDown || down.stream().anyMatch(id::overlaps), server.isKnownDown,
+        server.isResponding && !server.isFoundDown, server.seen.first(),
         server.seen.last(), server.seen.isOutdatedBy(server.changes) || server.seen.isOutdatedBy(unnamed))));
     untouched.forEach(name -> states.add(ClusterStatus.Server.untouched(name, down.contains(ServerId.ANY))));
     return List.copyOf(states);

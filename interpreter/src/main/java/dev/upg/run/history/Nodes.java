@@ -113,7 +113,8 @@ final class Nodes {
         found.server().ifPresent(id -> work(found.node()).servers.foundDown(id, found.isCertain()));
       }
       case Moment.Hosts hosts -> serversOf(hosts.node()).hosts(hosts.servers());
-      case Moment.FoundResponding found -> work(found.node()).isResponding = true;
+      case Moment.FoundResponding found -> found.server().ifPresentOrElse(work(found.node()).servers::foundResponding,
+          () -> work(found.node()).isResponding = true);
       case Moment.Installed files -> work(files.node()).installed = Optional.of(files.version());
       case Moment.AllUp up -> all.values().forEach(node -> {
         node.isFoundDown = false;

@@ -52,8 +52,8 @@ public sealed interface Moment extends Entry.Unplaced {
   /** At the end, a node failed its own check. That is certain to mean down only if its server has no process. */
   record FoundDown(Instant at, String node, boolean isCertain, Optional<ServerId> server) implements Moment {}
 
-  /** At the end, a node's started server reported its version. That doesn't show it to be healthy. */
-  record FoundResponding(Instant at, String node) implements Moment {}
+  /** At the end, a node's started servers, or only this one, reported their version. That doesn't show them to be healthy. */
+  record FoundResponding(Instant at, String node, Optional<ServerId> server) implements Moment {}
 
   /** At the end, the cluster was healthy and every server responded. No probe has asked those in {@code except}. */
   record AllUp(Instant at, @JsonField(written = JsonField.Written.IF_SET) List<Unasked> except) implements Moment {
