@@ -69,6 +69,7 @@ patches_undisturbed() {
   says "turn host server .* 3 ${last:-m3} "
   says 'There is no rollback'
   upg 0 run
+  never_says 'm[0-9] done [[:alnum:]]+ was '
   each has_rebooted 1
   for node in "${NODES[@]}"; do
     expect "$KEPT on $node" "$(installed "$node" "$KEPT")" "$version"
@@ -178,6 +179,7 @@ recovers_from_failures() {
   break_start "$node"
   upg_exits 3
   says "${NAMES[0]}.* on $node (exited|didn't start)"
+  says "nodes $node: [^(]* down, [[:alnum:]]+ responding but not verified"
   repair_start "$node"
   on "$node" systemctl stop "${UNITS[0]}"
   upg 0 resume
