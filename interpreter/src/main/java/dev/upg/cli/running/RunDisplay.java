@@ -80,9 +80,9 @@ abstract sealed class RunDisplay {
   /** Something to read while it takes a moment; no program needs it. */
   void progress(String text) {}
 
-  /** For a text of {@link #progress}. */
+  /** For a text of {@link #progress}, which would show the escapes of a color. */
   final List<String> lines(Serving serving) {
-    return StatusBlock.lines(serving, environment.errScreen(options.policy().colour()), ZoneId.systemDefault());
+    return StatusBlock.lines(serving, environment.errScreen(Environment.Colour.never), ZoneId.systemDefault());
   }
 
   /** The limit is upg's own, as in a rollback, and needs no warning. */

@@ -107,7 +107,8 @@ class RollingTest extends ToyServers {
   @Test
   void theOutlineOfARollbackBeginsWithWhetherTheClusterWasServing() throws IOException {
     assertEnds(upgrade(INSTALL + "; echo off > fsync"), FAILED, "fsync was on, is off");
-    assertEnds(new Session(folder).run("rollback"), 2, "plans each step)\ncluster      serving: all servers respond");
+    assertEnds(new Session(folder).run("rollback", "--color", "always"), 2,
+        "plans each step)\ncluster      serving: all servers respond");
   }
 
   @Test
