@@ -4,14 +4,14 @@
 declare_queue m2 orders '"x-queue-type": "classic"'
 declare_queue m3 audit '"x-queue-type": "stream", "x-initial-cluster-size": 1'
 put m1 /etc/rabbitmq/rabbitmq-env.conf <<< "$(on m1 cat /etc/rabbitmq/rabbitmq-env.conf; echo NODENAME=bunny)"
-erlang=$(on m2 find /usr/lib/erlang/releases -name OTP_VERSION)
-on m2 sed -i.real 's/.*/28.1/' "$erlang"
+# The running node reads its own version from the directory of its release, so the new one needs another.
+put m2 /usr/lib/erlang/releases/28/OTP_VERSION <<< 28.1
 refuses "m2: has classic queues.*'orders'" --set "version=$NEW"
 says "m3: has quorum queues or streams with fewer than three replicas.*'audit'"
 says 'm1: runs as rabbit@m1, but its next start would be named after bunny@m1'
 says "m2: RabbitMQ $NEW needs Erlang 26.2 to 27, but would start with 28.1"
 on m1 sed -i /NODENAME/d /etc/rabbitmq/rabbitmq-env.conf
-on m2 mv "$erlang.real" "$erlang"
+on m2 rm -r /usr/lib/erlang/releases/28
 
 # The stream with one replica holds up neither the last check nor the health check.
 put_certificates m3 /etc/rabbitmq/tls rabbitmq
