@@ -109,7 +109,7 @@ final class StoredRunsTest {
     var follower = start(0, second, "show --follow");
     assertSays("process " + ProcessHandle.current().pid() + ".\nupg: If that process is gone, its lease expires in ",
         upg(4, second, "abort --cluster a"));
-    assertSays("Another run is working on this cluster", upg(4, second, RUN + " --cluster a"));
+    assertSays("Another run is working on these nodes", upg(4, second, RUN + " --cluster a"));
     assertSays("s for its lease to expire", upg(4, second, RUN + " --cluster a --rollout 1"));
     assertSays("running", upg(0, second, "runs"));
     cluster.touch("go");

@@ -75,7 +75,7 @@ final class HeldCluster {
   /** Who is down comes first. */
   private static Diagnostic facts(Holder holder, LockHolderState state, String seen, Duration idle) {
     var told = Diagnostic.error(Code.CLUSTER_HELD, switch (state) {
-      case WORKING -> "Another run is working on this cluster";
+      case WORKING -> "Another run is working on these nodes";
       case STOPPED -> "An unfinished run holds the cluster lock";
       case DIED -> "A run that died holds the cluster lock";
       case SILENT -> "A run that stopped responding holds the cluster lock";

@@ -51,7 +51,7 @@ final class TwoOperatorsTest {
       run = name(ann);
       try (var second = run(bo)) {
         assertEquals(4, second.end(), second.seen());
-        assertTrue(second.seen().contains("error[UPG6012]: Another run is working on this cluster"), second.seen());
+        assertTrue(second.seen().contains("error[UPG6012]: Another run is working on these nodes"), second.seen());
         assertTrue(second.seen().contains("= run:   " + run + ", Wait") && second.seen().contains("on `first`"), second
             .seen());
       }
