@@ -188,9 +188,9 @@ record ActiveScope(CheckedFunction function, String shown, String defaultCaption
         .reachesAction(called -> Children.any(called.declaration(), Statement.Step.class::isInstance));
   }
 
-  /** Its call, unless that is the library's source and the scope has a caption. */
+  /** Its call, unless it is the library's scope and has a caption. */
   String title() {
-    return isDetail() && !caption().isEmpty() ? caption() : shown;
+    return LibrarySource.contains(declaration().span()) && !caption().isEmpty() ? caption() : shown;
   }
 
   /** What {@code enter as} says; may be empty. */

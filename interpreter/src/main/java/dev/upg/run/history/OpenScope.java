@@ -39,6 +39,15 @@ public record OpenScope(String shown, Optional<String> node, Map<String, String>
     return shown.apply(this) + (failure.isEmpty() ? "" : ": " + failure);
   }
 
+  OpenScope certain() {
+    return new OpenScope(shown, node, before, enterText, leaveText, false, failure, isHarmful, restoresNothing);
+  }
+
+  /** Whether it sets what an undone run has left, which a rollback records as {@link #brief} and that run's name. */
+  boolean repeats(String inherited) {
+    return Stream.of(this, certain()).anyMatch(scope -> inherited.startsWith(scope.brief() + ", "));
+  }
+
   /** Its texts go too, since they may hold values. */
   public OpenScope withoutValues() {
     return new OpenScope(shown, node, Map.of(), "", "", isUnsure, "", isHarmful, restoresNothing);

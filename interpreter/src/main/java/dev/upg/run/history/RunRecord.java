@@ -133,7 +133,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
   }
 
   public List<String> openScopes(Function<OpenScope, String> shown) {
-    return RunState.stillSet(inherited, scopes.stream().filter(scope -> !scope.restoresNothing()).map(shown), givenUp);
+    return RunState.stillSet(inherited, scopes, shown, givenUp);
   }
 
   /** One line that names the harmful scopes that no process is in charge of, the innermost first. */

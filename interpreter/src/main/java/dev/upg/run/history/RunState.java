@@ -314,16 +314,17 @@ public final class RunState {
 
   /** Each setting that is in force, also those that only a given-up node could have restored. */
   public List<String> stillSet(Function<OpenScope, String> shown) {
-    var toRestore = scopes().stream().filter(scope -> !scope.restoresNothing());
-    return stillSet(inherited(), toRestore.map(scope -> scope.withFailure(shown)), givenUp());
+    return stillSet(inherited(), scopes(), scope -> scope.withFailure(shown), givenUp());
   }
 
-  static List<String> stillSet(List<String> inherited, Stream<String> scopes, List<Entry.GivenUp> givenUp) {
+  /** A rollback sets again what the run that it undoes has left. That is one setting, and it is set even if the second attempt has failed. */
+  static List<String> stillSet(List<String> inherited, List<OpenScope> scopes, Function<OpenScope, String> shown,
+      List<Entry.GivenUp> givenUp) {
+    var own = scopes.stream().filter(scope -> !scope.restoresNothing())
+        .map(scope -> inherited.stream().anyMatch(scope::repeats) ? scope.certain() : scope).toList();
+    var others = inherited.stream().filter(setting -> own.stream().noneMatch(scope -> scope.repeats(setting)));
     var lost = givenUp.stream().flatMap(node -> node.notRestored().stream()).distinct();
-    var own = scopes.toList();
-    // A rollback sets again what the run that it undoes has left.
-    var others = inherited.stream().filter(setting -> own.stream().noneMatch(one -> setting.startsWith(one + ", ")));
-    return Stream.of(others, own.stream(), lost).flatMap(some -> some).toList();
+    return Stream.of(others, own.stream().map(shown), lost).flatMap(some -> some).toList();
   }
 
   /** For a rollback: what the run that it undoes still has set. */

@@ -61,6 +61,8 @@ public final class TextView implements EventListener {
   private final Transcript lines;
   private Supplier<DownNow> down = () -> DownNow.NONE;
   private final ShownCauses causes = new ShownCauses();
+  /** The nodes whose last step has failed. A scope that is entered then has rescued that failure. */
+  private final Set<Optional<String>> afterFailedStep = new HashSet<>();
   private boolean away;
   private int stops;
   private boolean isUnchanged;
@@ -181,6 +183,11 @@ public final class TextView implements EventListener {
   private void show(RunEvent event) {
     boolean isHidden = folding.hides(event, live, lines.lastLine()) && verbosity == 0;
     causes.outlivedBy(event).forEach(this::restoring);
+    if (event instanceof RunEvent.StepEnded step && !step.succeeded()) {
+      afterFailedStep.add(step.node());
+    } else if (event instanceof RunEvent.StepStarted step) {
+      afterFailedStep.remove(step.node());
+    }
     switch (event) {
       case RunEvent.WaitEnded e when isHidden -> waits.ended(e.id());
       case RunEvent e when isHidden -> {
@@ -224,6 +231,8 @@ public final class TextView implements EventListener {
       }
       case RunEvent.Sleeping e ->
         lines.line(e.at(), e.node(), Mark.WAITS, Style.PLAIN, "pausing for " + TimeText.of(e.duration()));
+      case RunEvent.ScopeEntered e when e.inSteps() && afterFailedStep.contains(e.node()) ->
+        attention(e, e.node(), "with " + textOr(e.text(), e.scope()) + ", although that has failed");
       case RunEvent.ScopeEntered e ->
         lines.line(e.at(), e.node(), Mark.DONE, Style.GREEN, "with " + textOr(e.text(), e.scope()));
       case RunEvent.ScopeLeft e -> lines.line(e.at(), e.node(), e.succeeded(),

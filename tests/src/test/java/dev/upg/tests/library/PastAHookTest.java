@@ -28,6 +28,26 @@ class PastAHookTest extends ToyJobs {
 
   @Test
   @Gate
+  void aHookThatFailsAgainInARollbackIsSetOnceAndGetsNoTick() throws IOException {
+    failOnB("before_each_local=test ! -e DIR/dead", "after_each_local=test ! -e DIR/dead");
+    shell("touch dead");
+    var failed = session.run("rollback", "--yes", "-v");
+    assertEnds(failed, FAILED, "although that has failed", "ignored      the failure of `before_each_local` for b");
+    var stillSet = failed.seen().substring(failed.seen().indexOf("still set"));
+    assertEquals(1, stillSet.lines().filter(line -> line.contains("b: hook `")).count(), stillSet);
+    assertFalse(stillSet.contains("may not have been set"), stillSet);
+  }
+
+  @Test
+  @Gate
+  void thePromptNamesAHookThatWasNotRestoredByItsCommand() throws IOException {
+    session = session.answering("stop");
+    var failed = upgrade(INSTALL, on("a", "before_each_local=false", "after_each_local=false"));
+    assertEnds(failed, FAILED, "NOT restored: hook `false`");
+  }
+
+  @Test
+  @Gate
   void aRollbackStopsAtAFailingHookOfAServerThatRunsAgain() throws IOException {
     failOnB("before_each_local=test ! -e DIR/dead-$NODE");
     shell("touch dead-b; rm b/broken-2.0; cd b; sh start");
@@ -66,7 +86,9 @@ class PastAHookTest extends ToyJobs {
     assertEquals("abort --set 'skip_hooks=" + hook + ":b' --accept-changes", skip);
     var aborted = type(skip, "");
     assertEnds(aborted, 0, "skipped `" + hook + "` for b");
-    assertFalse(aborted.seen().contains("hook-$NODE"), aborted.seen());
+    var done = aborted.seen().substring(0, aborted.seen().indexOf("to do"));
+    assertFalse(done.contains("hook-$NODE"), aborted.seen());
+    assertEnds(aborted, 0, "to do        b may still be out of service. Run its `" + hook + "`", "hook-$NODE");
   }
 
   @ParameterizedTest
