@@ -29,6 +29,7 @@ final class EndObservation {
   private final Optional<Duration> limit;
   private volatile Optional<FinalHealthCheck> begun = Optional.empty();
   private Optional<StatusProbe> ownStatus = Optional.empty();
+  private Optional<Frame> first = Optional.empty();
 
   /** Without a {@code limit}, nothing is probed. */
   EndObservation(Program program, RunServices run, HealthGates gates, Optional<Duration> limit) {
@@ -41,6 +42,7 @@ final class EndObservation {
   /** The playbook's nodes and parameters are known in {@code top}. */
   void begin(Frame top) {
     ownStatus = StatusProbe.ofPlaybook(top);
+    first = Optional.of(top);
   }
 
   /** {@code undone} is the top frame of an abort or a rollback that has completed. */
@@ -59,7 +61,10 @@ final class EndObservation {
     } else if (outcome == Outcome.SUCCEEDED) {
       // A server that dies after its own check needn't be noticed by those of the nodes behind it.
       check.reportFailing(gates.heldBefore(run.clock().now().minus(JUST_NOW)));
-    } else if (cause.isPresent() && !failure.isRefused()) {
+    } else if (failure.isRefused()) {
+      // The rollback has changed nothing, but the run that it was to undo may have left an outage.
+      first.filter(_ -> hasFailed).map(this::statusProbes).ifPresent(check::checkServing);
+    } else if (cause.isPresent()) {
       // An operator who has interrupted the run waits for more probes only if that has left a server down.
       if (!hasFailed) {
         check.checkCluster(gates, program.bound(), FinalRecoveries.NONE, List.of(),

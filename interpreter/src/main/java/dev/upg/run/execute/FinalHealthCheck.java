@@ -97,6 +97,12 @@ final class FinalHealthCheck {
     }
   }
 
+  /** Records only whether the cluster serves. */
+  void checkServing(List<StatusProbe> statuses) {
+    ask(List.copyOf(statuses), false, Optional.empty());
+    recordServing(statuses);
+  }
+
   /** A server without a process fails the check and is named, even if the cluster hasn't noticed it yet or responds too slowly. */
   private static Answer withStopped(Answer health, List<StoppedServer> stopped) {
     if (stopped.isEmpty()) {
@@ -133,15 +139,16 @@ final class FinalHealthCheck {
 
   private void recordServing(List<StatusProbe> statuses) {
     serving(statuses).ifPresent(serving -> run.ledger().write(now -> new Moment.FoundServing(now, serving)));
-    if (statuses.size() > 1) {
-      statuses.forEach(this::recordResponding);
-    }
+    statuses.forEach(this::recordResponding);
   }
 
-  /** One database's failure must not hide that another's server on the same node responds. */
+  /** A node with several servers has a result for each, so that the failure of one doesn't hide that another responds. */
   private void recordResponding(StatusProbe status) {
+    var shared = run.ledger().state().nodes(false).stream().filter(node -> !node.status().servers().isEmpty())
+        .map(NodeState::name).toList();
     for (var outage : run.ledger().state().outages()) {
-      var server = status.server(outage.node()).filter(outage.server()::equals);
+      var server = status.server(outage.node())
+          .filter(id -> shared.contains(outage.node()) && id.equals(outage.server()));
       if (server.isPresent() && outage.state() == Availability.STARTED && status.foundResponding(outage.node())) {
         run.ledger().write(now -> new Moment.FoundResponding(now, outage.node(), server));
       }

@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 public record RollbackRefusal(String again, List<ClusterStatus.Node> down) {
   ClusterStatus status(ClusterStatus own, List<Option> options) {
     var commands = new Command("rollback", again, "after fixing the cause, or with `--set NAME=VALUE`").with(options);
-    return new ClusterStatus(down, own.settings(), Optional.empty(), commands, own.briefSettings());
+    return new ClusterStatus(down, own.settings(), Optional.empty(), commands, own.briefSettings(), own.serving());
   }
 
   List<Note> facts() {

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * How the cluster is, on a few lines: whether it serves, which nodes are down, which run which version, what is still set, what can be typed. The same at
@@ -57,7 +59,7 @@ public final class StatusBlock {
     if (status.health().isEmpty() && serving.isEmpty()) {
       status.serving().ifPresent(found -> block.serving(found, zone));
     }
-    block.nodes(status.nodes());
+    block.nodes(status.nodes(), serving.map(Serving::silent).orElse(List.of()));
     block.rows(title, settings.isEmpty() ? List.of("nothing") : settings,
         settings.isEmpty() ? Style.PLAIN : Style.YELLOW);
     return block.lines;
@@ -67,21 +69,25 @@ public final class StatusBlock {
   static List<String> beforePrompt(ClusterStatus status, Screen screen, ZoneId zone) {
     var block = new StatusBlock(screen);
     status.serving().ifPresent(found -> block.serving(found, zone));
-    block.nodes(status.nodes().stream().filter(node -> node.state() == ClusterStatus.State.MAY_BE_DOWN).toList());
+    block.nodes(status.nodes().stream().filter(node -> node.state() == ClusterStatus.State.MAY_BE_DOWN).toList(),
+        List.of());
     block.rows("still set", status.briefSettings(), Style.YELLOW);
     return block.lines;
   }
 
-  /** The row that says whether the cluster was serving, with the time of that check. */
+  /** The row that says whether the cluster was serving when an earlier run ended. */
   public static List<String> lines(Serving serving, Screen screen, ZoneId zone) {
     var block = new StatusBlock(screen);
-    block.serving(serving, zone);
+    block.serving(serving, " (when the run ended, at " + Words.CLOCK.format(serving.at().atZone(zone)) + ")");
     return block.lines;
   }
 
   private void serving(Serving found, ZoneId zone) {
+    serving(found, " (" + Words.CLOCK.format(found.at().atZone(zone)) + ")");
+  }
+
+  private void serving(Serving found, String time) {
     var silent = Cells.oneLine(Names.of(found.silent(), MAY_BE_DOWN));
-    var time = " (" + Words.CLOCK.format(found.at().atZone(zone)) + ")";
     var problems = found.otherProblems().orElse(List.of());
     if (found.silent().isEmpty() && problems.isEmpty()) {
       row("cluster", "serving: all servers respond, and the health check passes" + time, Style.GREEN);
@@ -128,15 +134,21 @@ public final class StatusBlock {
     return block.lines;
   }
 
-  private void nodes(List<Node> nodes) {
+  /** @param silent the servers that didn't respond at the end. The run need not have taken them down */
+  private void nodes(List<Node> nodes, List<String> silent) {
+    Predicate<Node> isLost = node -> style(node) != Style.RED && silent.contains(node.name());
+    Function<Node, Style> style = node -> isLost.test(node) ? Style.RED : style(node);
     var groups = new LinkedHashMap<String, List<Node>>();
     nodes.stream()
-        .sorted(Comparator.comparing((Node node) -> style(node) != Style.RED).thenComparing(node -> !node.isDown())
-            .thenComparing(Node::state))
-        .forEach(node -> groups.computeIfAbsent(state(node), state -> new ArrayList<>()).add(node));
+        .sorted(
+            Comparator.comparing((Node node) -> style.apply(node) != Style.RED).thenComparing(node -> !node.isDown())
+                .thenComparing(Node::state))
+        .forEach(node -> groups
+            .computeIfAbsent(state(node) + (isLost.test(node) ? ", but NOT RESPONDING" : ""), _ -> new ArrayList<>())
+            .add(node));
     int first = lines.size();
     groups.forEach((state, group) -> row(lines.size() == first ? "nodes" : "", names(group) + ": " + state,
-        style(group.getFirst())));
+        style.apply(group.getFirst())));
   }
 
   static Style style(Node node) {

@@ -150,6 +150,7 @@ final class Summary {
   private boolean isRefusal(RunEvent.RunEnded end, ClusterStatus status) {
     return end.unchanged() && end.waitingFor().isEmpty() && cause.filter(Cause::isOfLibrary).isPresent()
         && status.settings().isEmpty() && status.health().flatMap(ClusterStatus.Health::passes).orElse(true)
+        && status.serving().map(found -> found.silent().isEmpty()).orElse(true)
         && status.nodes().stream().allMatch(node -> node.state() == ClusterStatus.State.NOT_TOUCHED);
   }
 

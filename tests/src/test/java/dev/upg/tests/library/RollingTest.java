@@ -112,6 +112,20 @@ class RollingTest extends ToyServers {
   }
 
   @Test
+  void aServerThatStopsBesideTheFailedOneIsNamedAmongTheNodes() throws IOException {
+    var failed = upgrade(INSTALL + "; rm ../c/running; exit 1");
+    assertEnds(failed, FAILED, "c: not touched, but NOT RESPONDING");
+  }
+
+  @Test
+  void aRefusedRollbackSaysWhetherTheClusterServesNow() throws IOException {
+    assertEnds(upgrade(INSTALL + "; echo off > fsync"), FAILED, "fsync was on, is off");
+    kill("c");
+    var refused = new Session(folder).run("rollback", "--yes");
+    assertEnds(refused, 2, "(when the run ended, at ", "cluster      serving without c");
+  }
+
+  @Test
   void aChangedSettingStopsTheRunAtTheFirstServer() throws IOException {
     assertEnds(upgrade(INSTALL + "; echo off > fsync"), FAILED, "fsync was on, is off",
         "health check passes: toy.problems(…)");
