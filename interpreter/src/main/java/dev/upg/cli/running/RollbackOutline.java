@@ -26,12 +26,13 @@ record RollbackOutline(RollbackRequest request, List<Step> steps, List<ClusterSt
     var lines = new ArrayList<>(
         List.of(rollback.program().title() + ", planned from the record (`-v` plans each step)"));
     lines.addAll(serving);
-    var byProof = down.stream().collect(Collectors.partitioningBy(
-        node -> node.detail().equals(Optional.of(ClusterStatus.Detail.DOWN)),
+    var byDetail = down.stream().collect(Collectors.groupingBy(ClusterStatus.Node::detail,
         Collectors.mapping(ClusterStatus.Node::title, Collectors.toList())));
-    var proven = byProof.getOrDefault(true, List.of());
+    var proven = byDetail.getOrDefault(Optional.of(ClusterStatus.Detail.DOWN), List.of());
     addRow("already down", proven.isEmpty() ? proven : List.of("when the run ended: " + Names.of(proven)), lines);
-    addRow("may be down", byProof.getOrDefault(false, List.of()), lines);
+    addRow("may be down", byDetail.getOrDefault(Optional.empty(), List.of()), lines);
+    addRow("not verified",
+        byDetail.getOrDefault(Optional.of(ClusterStatus.Detail.RESPONDING_BUT_NOT_VERIFIED), List.of()), lines);
     for (var step : steps) {
       addRow("returns", List.of(request.way(step).text() + ", undoing run " + step.name()), lines);
       addRow("restores", step.run().scopes().stream().filter(scope -> !scope.restoresNothing())

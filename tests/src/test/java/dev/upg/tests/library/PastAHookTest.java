@@ -48,6 +48,14 @@ class PastAHookTest extends ToyJobs {
 
   @Test
   @Gate
+  void aRollbackSaysHowToStartAServerThatItLeavesOut() throws IOException {
+    failOnB();
+    kill("c");
+    assertEnds(session.run("rollback", "--yes"), FAILED, "c: toyd is not running. To start it, run there");
+  }
+
+  @Test
+  @Gate
   void aRollbackStopsAtAFailingHookOfAServerThatRunsAgain() throws IOException {
     failOnB("before_each_local=test ! -e DIR/dead-$NODE");
     shell("touch dead-b; rm b/broken-2.0; cd b; sh start");
@@ -88,7 +96,8 @@ class PastAHookTest extends ToyJobs {
     assertEnds(aborted, 0, "skipped `" + hook + "` for b");
     var done = aborted.seen().substring(0, aborted.seen().indexOf("to do"));
     assertFalse(done.contains("hook-$NODE"), aborted.seen());
-    assertEnds(aborted, 0, "to do        b may still be out of service. Run its `" + hook + "`", "hook-$NODE");
+    assertEnds(aborted, 0, "to do        b may still be out of service. Run its `" + hook + "`", "(export NODE=b HOST=",
+        "hook-$NODE");
   }
 
   @ParameterizedTest

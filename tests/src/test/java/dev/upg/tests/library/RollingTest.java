@@ -118,6 +118,13 @@ class RollingTest extends ToyServers {
   }
 
   @Test
+  void aFailedHealthCheckNamesTheOtherServerThatHasStopped() throws IOException {
+    var failed = upgrade(INSTALL + "; rm ../c/running", "--set", "heal_timeout=3s");
+    assertEnds(failed, FAILED, "upg resume     after repairing c: the rest is healthy");
+    assertEnds(new Session(folder).run("rollback"), 2, "not verified b");
+  }
+
+  @Test
   void aRefusedRollbackSaysWhetherTheClusterServesNow() throws IOException {
     assertEnds(upgrade(INSTALL + "; echo off > fsync"), FAILED, "fsync was on, is off");
     kill("c");
