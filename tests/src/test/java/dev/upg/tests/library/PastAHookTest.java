@@ -94,8 +94,8 @@ class PastAHookTest extends ToyJobs {
     assertEquals("abort --set 'skip_hooks=" + hook + ":b' --accept-changes", skip);
     var aborted = type(skip, "");
     assertEnds(aborted, 0, "skipped `" + hook + "` for b");
-    var done = aborted.seen().substring(0, aborted.seen().indexOf("to do"));
-    assertFalse(done.contains("hook-$NODE"), aborted.seen());
+    assertFalse(aborted.seen().lines().anyMatch(line -> line.contains("hook-$NODE") && !line.startsWith("to do ")),
+        aborted.seen());
     assertEnds(aborted, 0, "to do        b may still be out of service. Run its `" + hook + "`", "(export NODE=b HOST=",
         "hook-$NODE");
   }
