@@ -56,6 +56,14 @@ class PastAHookTest extends ToyJobs {
 
   @Test
   @Gate
+  void aSkippedHookOfSeveralLinesIsNotJoinedIntoOneCommand() throws IOException {
+    var skipped = upgrade(INSTALL, on("a", "after_each=echo one\necho two", "skip_hooks=after_each:a"));
+    assertEnds(skipped, 0, "Run its `after_each` on it, with NODE=a HOST=");
+    assertFalse(skipped.seen().contains("echo one"), skipped.seen());
+  }
+
+  @Test
+  @Gate
   void aRollbackStopsAtAFailingHookOfAServerThatRunsAgain() throws IOException {
     failOnB("before_each_local=test ! -e DIR/dead-$NODE");
     shell("touch dead-b; rm b/broken-2.0; cd b; sh start");
@@ -96,7 +104,8 @@ class PastAHookTest extends ToyJobs {
     assertEnds(aborted, 0, "skipped `" + hook + "` for b");
     assertFalse(aborted.seen().lines().anyMatch(line -> line.contains("hook-$NODE") && !line.startsWith("to do ")),
         aborted.seen());
-    assertEnds(aborted, 0, "to do        b may still be out of service. Run its `" + hook + "`", "(export NODE=b HOST=",
+    assertEnds(aborted, 0, "to do        b may still be out of service. Run its `" + hook + "`",
+        "(set -e; export NODE=b HOST=",
         "hook-$NODE");
   }
 
